@@ -10,33 +10,41 @@ tests:
         - { node: "h:9001", id: aa, role: master, host: h, port: 9001 }
         - { node: "h:9002", id: bb, role: master, host: h, port: 9002 }
     expect: [{ node: "h:9001", slot: 42, keys_here: 5, keys_there: 7 }]
-  - name: the nodes show that nothing has moved keys for three seconds
+  - name: keys have arrived, and no connection of the migration is left
     given:
       open_slot:
         - { node: "h:1", slot: 42, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
       node: [{ node: "h:1", role: master }]
+      command_stat: [{ node: "h:2", command: restore-asking, calls: 7 }]
       client:
         - { node: "h:1", command: cluster, idle_seconds: 0, own: 1 }
         - { node: "h:1", command: get, idle_seconds: 0 }
-        - { node: "h:2", command: restore-asking, idle_seconds: 3 }
+        - { node: "h:2", command: get, idle_seconds: 3 }
         - { node: "h:3", command: migrate, idle_seconds: 0 }
     expect: [{ lasting: 1 }]
-  - name: a recent key, a recent tool, an unlisted node and an unstarted slot all need a second scan
+  - name: a recent key, a paused tool, an unlisted node and slots without moved keys all need a second scan
     given:
       open_slot:
         - { node: "h:1", slot: 1, direction: migrating, peer: "h:2", partner_open: 1, keys_here: 5, keys_there: 7 }
         - { node: "h:3", slot: 2, direction: migrating, peer: "h:4", partner_open: 1, keys_here: 5, keys_there: 7 }
         - { node: "h:4", slot: 3, direction: migrating, peer: "h:9", partner_open: 1, keys_here: 5, keys_there: 7 }
         - { node: "h:5", slot: 4, direction: migrating, peer: "h:4", partner_open: 1, keys_here: 5, keys_there: 0 }
+        - { node: "h:6", slot: 5, direction: migrating, peer: "h:5", partner_open: 1, keys_here: 5, keys_there: 1 }
       node: [{ node: "h:1", role: master }, { node: "h:3", role: master }, { node: "h:4", role: master },
-        { node: "h:5", role: master }]
+        { node: "h:5", role: master }, { node: "h:6", role: master }]
+      command_stat:
+        - { node: "h:2", command: restore-asking, calls: 7 }
+        - { node: "h:4", command: restore-asking, calls: 7 }
+        - { node: "h:9", command: restore-asking, calls: 7 }
       client:
         - { node: "h:1", command: get, idle_seconds: 9 }
-        - { node: "h:2", command: restore-asking, idle_seconds: 2 }
-        - { node: "h:3", command: cluster|getkeysinslot, idle_seconds: 0 }
+        - { node: "h:2", command: restore-asking, idle_seconds: 8 }
+        - { node: "h:3", command: cluster|getkeysinslot, idle_seconds: 60 }
         - { node: "h:4", command: get, idle_seconds: 9 }
         - { node: "h:5", command: get, idle_seconds: 9 }
-    expect: [{ slot: 1, lasting: 0 }, { slot: 2, lasting: 0 }, { slot: 3, lasting: 0 }, { slot: 4, lasting: 0 }]
+        - { node: "h:6", command: get, idle_seconds: 9 }
+    expect: [{ slot: 1, lasting: 0 }, { slot: 2, lasting: 0 }, { slot: 3, lasting: 0 }, { slot: 4, lasting: 0 },
+      { slot: 5, lasting: 0 }]
   - name: one half only, which is another finding
     given:
       open_slot:

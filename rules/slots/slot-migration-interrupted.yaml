@@ -26,12 +26,14 @@ sql: |
         FROM command_stat AS t WHERE t.node IN (o.node, o.peer)),
       SUM(o.keys_here) || '/' || SUM(o.keys_there)
     ) AS progress,
-    -- The target keeps the connection of MIGRATE for ten seconds, so both nodes list whatever has moved keys lately.
-    SUM(o.keys_there) > 0 AND (
-      SELECT COUNT(DISTINCT k.node) = 2 AND TOTAL(COALESCE(k.idle_seconds, 0) < 3 AND (
-        k.command IN ('migrate', 'restore', 'restore-asking', 'cluster|setslot')
-        OR k.own IS NOT 1 AND k.command IN ('cluster', 'cluster|getkeysinslot', 'cluster|countkeysinslot'))) = 0
-      FROM client AS k WHERE k.node IN (o.node, o.peer)) AS lasting,
+    -- The connection of MIGRATE stays open for ten seconds. So if keys have arrived, and neither that connection nor a
+    -- tool's is left, the migration has been idle for longer than a second scan could show.
+    SUM(o.keys_there) > 0
+      AND o.peer IN (SELECT t.node FROM command_stat AS t WHERE t.command = 'restore-asking' AND t.calls > 0)
+      AND (SELECT COUNT(DISTINCT k.node) = 2 AND TOTAL(
+          k.command IN ('migrate', 'restore', 'restore-asking', 'cluster|setslot')
+          OR k.own IS NOT 1 AND k.command IN ('cluster', 'cluster|getkeysinslot', 'cluster|countkeysinslot')) = 0
+        FROM client AS k WHERE k.node IN (o.node, o.peer)) AS lasting,
     COALESCE(f.reason, 'unknown') AS reason, s.version AS source_version, p.version AS target_version,
     IIF(o.fails_requests, 'error', NULL) AS severity,
     CASE WHEN c.node IS NOT NULL THEN 'migrate_disabled'

@@ -71,11 +71,9 @@ extension RealClusters {
         func idleMigration() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let rule = "slots/slot-migration-interrupted"
-                let (source, target) = (cluster.members[0], cluster.members[1])
-                let keys = (0..<2000).map { "{\(TestCluster.key(inSlot: slot))}\($0)" }
-                try source.askAll(keys.map { ["SET", $0, "1"] })
-                try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
-                try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try cluster.id(of: target))
+                let (source, target) = try cluster.ownerAndOther(of: slot)
+                try cluster.cutOffMove(of: slot, keys: 2000)
+                let keys = (2..<2000).map { "\(TestCluster.key(inSlot: slot))\($0)" }
                 // Like a shell script, this connects anew for each key, and pauses in between.
                 let script = Task {
                     for key in keys {
@@ -83,19 +81,17 @@ extension RealClusters {
                         try await Task.sleep(for: .milliseconds(300))
                     }
                 }
-                try await wait(for: "the first key") { try target.ask("DBSIZE").integer != 0 }
                 let during = try await cluster.scan()
                 script.cancel()
                 #expect(during.report.findings(of: rule).isEmpty)
 
-                try await wait(for: "the connection of MIGRATE to be idle") {
+                try await wait(for: "the connection of MIGRATE to be closed") {
                     let clients = ClientLine.parse(try target.ask("CLIENT", "LIST").string ?? "")
-                    return clients.allSatisfy { $0["cmd"] != "restore-asking" || Int($0["idle"] ?? "") ?? 0 >= 3 }
+                    return clients.allSatisfy { $0["cmd"] != "restore-asking" }
                 }
-                let after = try await cluster.doctor("scan", cluster.names[0])
-                #expect(after.output.contains(rule))
-                let sql = "SELECT count(*) AS windows FROM rate WHERE window_ms > 1500"
-                #expect(try await cluster.doctor("query", sql).output == "windows\n0\n")
+                let after = try await cluster.scan()
+                #expect(after.report.findings(of: rule).count == 1)
+                #expect(after.run.output.contains(#""lasting" : 1"#), "\(after.run.text)")
             }
         }
 

@@ -47,6 +47,28 @@ extension RealClusters {
             }
         }
 
+        @Test("no MEET goes to an address that a node shows only to clients", .requires(.server(.valkey91)))
+        func clientAddress() async throws {
+            try await TestCluster.with(nodes: 3, executable: ServerExecutable.valkey91.path) { cluster in
+                for node in cluster.members {
+                    try node.execute("CONFIG", "SET", "cluster-announce-client-ipv4", "127.0.0.2")
+                }
+                try await wait(for: "the gossip") {
+                    try cluster.members.flatMap { try cluster.view(of: $0).nodes }.allSatisfy { $0.host == "127.0.0.2" }
+                }
+                try await lose([0], in: cluster)
+                for node in cluster.members { try node.execute("CONFIG", "RESETSTAT") }
+                let fix = try await cluster.apply("--map", "127.0.0.2=127.0.0.1")
+                #expect(
+                    try cluster.members.allSatisfy { try !isUncovered([0], member: $0, in: cluster) },
+                    "\(fix.text)"
+                )
+                for node in cluster.members {
+                    #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
+                }
+            }
+        }
+
         @Test("lost slots are not assigned while a master can't be queried")
         func partialView() async throws {
             try await TestCluster.with(nodes: 3) { cluster in

@@ -13,7 +13,9 @@ struct GossipPrompt {
         await withTaskGroup { group in
             for case (let id?, let checks) in Dictionary(grouping: checks, by: \.kind.announcer) {
                 guard let sender = connections.namesByID[id] else { continue }
-                for check in checks where check.node != sender {
+                // At an address that is meant for clients, MEET could reach another cluster, and merge the two.
+                for check in checks
+                where check.node != sender && connections.nodesShowingInternalAddress.contains(check.node) {
                     group.addTask { await hasten(check, from: sender, id: id) }
                 }
             }
@@ -27,8 +29,11 @@ struct GossipPrompt {
         else { return }
         // Between nodes that don't both know each other, MEET would change the members of the cluster.
         let view = ClusterNodes.parse(reply.string ?? "")
-        guard view[id]?.isResponsive == true, let peer = view.myself.flatMap({ senderView[$0.id] }), peer.isResponsive
+        guard view[id]?.isResponsive == true, let myself = view.myself, let peer = senderView[myself.id],
+            peer.isResponsive
         else { return }
+        // A node takes the address at which MEET arrives as its own.
+        guard peer.host == myself.host else { return }
         await sendPacket(from: sender, to: peer)
     }
 

@@ -52,6 +52,8 @@ actor RepairConnections {
     let namesByID: [NodeID: NodeName]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
+    /// The nodes that CLUSTER NODES lists with the address of their cluster bus.
+    let nodesShowingInternalAddress: Set<NodeName>
     /// The versions of the nodes that have responded to the scan.
     let versions: [NodeName: ServerVersion]
     /// The shortest cluster-node-timeout; a master that is blocked for that long may be failed over.
@@ -80,6 +82,7 @@ actor RepairConnections {
         let nodes = examination.sample.nodes
         func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }
         namesByID = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
+        nodesShowingInternalAddress = Set(nodes.filter(\.showsInternalAddress).map(\.name))
         versions = nodes.reduce(into: [:]) { $0[$1.name] = $1.info.flatMap(ServerVersion.init(info:)) }
         nodeTimeout = .milliseconds(numbers("cluster-node-timeout").min() ?? 15_000)
         manualFailoverTimeout = .milliseconds(numbers("cluster-manual-failover-timeout").max() ?? 5_000)
