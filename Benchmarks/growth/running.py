@@ -58,7 +58,7 @@ def replicas_set(bench: Bench, count: int) -> list[str]:
 
 @case(4)
 def replicas_upgrade(bench: Bench, count: int) -> list[str]:
-    return ["upgrade", with_replicas(bench, count), "--to", "8.2"]
+    return ["upgrade", with_replicas(bench, count), "--to", "redis-8.2"]
 
 
 @case(4)
