@@ -149,7 +149,7 @@ extension ConfigSample {
 
     /// Why this server can't connect to another one at an address; nil unless the failure is certain.
     func networkObstacle(to other: ConfigSample, at address: Endpoint) -> PredictedFailure? {
-        if !other.hasOwnNetwork, other.remoteAccess == .loopback, address.hostIsAddress, !address.isOnlyLocal {
+        if address.hostIsAddress, !address.isOnlyLocal, !other.hasOwnNetwork, other.remoteAccess == .loopback {
             return PredictedFailure(obstacle: .loopback, why: "the master listens only on a loopback address")
         }
         guard isComplete, addresses(other, by: address), let own = container?.networks,

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 package import RuleFormat
 package import Rules
@@ -11,6 +11,8 @@ package struct Diagnosis: Sendable {
     ///
     /// Every decision about safety must use these.
     package let unfilteredFindings: [Finding]
+    /// `unfilteredFindings` under each node that they name.
+    package let findingsByNode: [NodeName: [Finding]]
     /// Those of `unfilteredFindings` that block some work, except the findings of overridden rules.
     package let blockers: [Finding]
     /// The findings of suspect rules that explain no other finding; they may still explain an application's error.
@@ -119,6 +121,9 @@ package struct Diagnosis: Sendable {
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         unfilteredFindings = if let unfiltered { unfiltered.findings } else { self.findings }
+        findingsByNode = unfilteredFindings.reduce(into: [:]) { byNode, finding in
+            for node in finding.nodes { byNode[node, default: []].append(finding) }
+        }
         answers = try unfiltered?.answers ?? Answers.all(in: store, findings: self.findings)
         blockers = unfilteredFindings.filter { finding in
             !finding.rule.blocks.isEmpty && !policy.overriddenRules.contains(finding.rule.id)

@@ -46,7 +46,7 @@ extension Finding {
         let message = try filled(rule.message)
         self.init(
             id: Fingerprint.of(rule, row: row),
-            rule: rule,
+            sharedRule: SharedRule(rule),
             ownSeverity: rule.hasFixedSeverity ? severity : min(severity, limit),
             isLowered: severity < whole.applying(row.queryName).severity,
             isAssumed: isAssumed,

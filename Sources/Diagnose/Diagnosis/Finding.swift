@@ -9,7 +9,8 @@ import UserText
 package struct Finding: Sendable {
     /// Stable between runs: the same fault on the same subject has the same id.
     package let id: String
-    package let rule: Rule
+    package var rule: Rule { _read { yield sharedRule.value } }
+    let sharedRule: SharedRule
     /// The severity that is reported: that of the finding's worst consequence, if it exceeds `ownSeverity`.
     package var severity: Severity { max(ownSeverity, inheritedSeverity ?? ownSeverity) }
     /// The severity that the rule has found, which repairs use to tell a failure from a risk.
@@ -159,4 +160,11 @@ package struct Evidence: Sendable, Hashable {
 extension ClientEffect {
     /// Whether slots are not served, as opposed to requests that fail on one node.
     package var isOutage: Bool { self == .clusterDown || self == .slotsDown }
+}
+
+/// A rule has dozens of counted references, which every loop over findings would otherwise copy.
+final class SharedRule: Sendable {
+    let value: Rule
+
+    init(_ value: Rule) { self.value = value }
 }

@@ -36,10 +36,8 @@ package struct Problem: Sendable {
 
     private func urgency(given impaired: [ClientImpact.Shard]) -> Urgency {
         if rule.harm == .loss { return .dataLoss }
-        let all = findings + consequences
-        let outages = impaired.filter { shard in
-            shard.service.reason != nil && all.contains { $0.describesOutage(of: shard) }
-        }
+        let failing = impaired.filter { $0.service.reason != nil }
+        let outages = (findings + consequences).flatMap { $0.outages(among: failing) }
         if outages.contains(where: { $0.service.isReadable == false }) { return .failedReads }
         if !outages.isEmpty { return .failedWrites }
         if isAdvisory { return .advisory }
@@ -87,16 +85,16 @@ package struct Problem: Sendable {
 }
 
 extension Finding {
-    /// Whether this finding reports that a failing shard does not serve its clients.
-    package func describesOutage(of shard: ClientImpact.Shard) -> Bool {
+    /// Those of the failing shards for which this finding reports that they don't serve their clients.
+    package func outages(among shards: [ClientImpact.Shard]) -> [ClientImpact.Shard] {
         switch clientEffect {
         case .clusterDown, .slotsDown:
-            shard.service.reason == .clusterDown || shard.service.isReadable == false
+            shards.filter { $0.service.reason == .clusterDown || $0.service.isReadable == false }
         case .writesFail, .connectionsFail, .wrongAddress, .requestsHang, .requestsFail:
             // A master reports CLUSTERDOWN because of other nodes.
-            shard.service.reason != .clusterDown && shard.master.map(nodes.contains) == true
+            shards.filter { $0.master.map(nodes.contains) == true && $0.service.reason != .clusterDown }
         case .authenticationFails, .keysMissing, .disconnected, .slow, .unproved:
-            false
+            []
         }
     }
 }

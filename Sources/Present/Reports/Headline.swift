@@ -48,7 +48,7 @@ private struct Headline {
             let findings = (problem.findings + problem.consequences).filter { finding in
                 guard let outage else { return finding.clientEffect != .unproved }
                 return outage.shards.isEmpty
-                    ? finding.clientEffect.isOutage : outage.shards.contains(where: finding.describesOutage)
+                    ? finding.clientEffect.isOutage : !finding.outages(among: outage.shards).isEmpty
             }
             return findings.min { $0.clientEffect.rank < $1.clientEffect.rank }.map { (problem, $0) }
         }.first

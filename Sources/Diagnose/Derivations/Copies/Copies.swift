@@ -45,7 +45,9 @@ package struct Copies: Sendable {
 
     /// The datasets that a full sync from this master would overwrite, sorted by node address.
     package func attachedReplicas(of master: NodeName) -> [DataCopy] {
-        copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
+        // A dataset is large, so only the matches are copied.
+        let places = copies.values.indices.filter { copies.values[$0].master == master }
+        return places.map { copies.values[$0] }.sorted { $0.node < $1.node }
     }
 
     /// The direct and indirect replicas of a master, breadth first.

@@ -107,15 +107,16 @@ struct Election {
         in examination: Examination,
         delay timeUntilDown: (SentinelEntry, _ downAfter: Duration) -> Duration?
     ) -> (replica: NodeName, delay: Duration)? {
-        let isBlocked = examination.diagnosis.unfilteredFindings.contains {
-            $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error && $0.id != trigger?.id
-        }
         let sentinels = examination.copies.sentinels.filter { $0.master == master }
-        guard !isBlocked, let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
+        guard let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
             let replica = sentinel.candidate, let entry = examination.entry(of: sentinel),
             let delay = timeUntilDown(entry, .milliseconds(sentinel.downAfterMilliseconds)),
             delay + maxSentinelTime > .zero
         else { return nil }
+        let isBlocked = examination.diagnosis.unfilteredFindings.contains {
+            $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error && $0.id != trigger?.id
+        }
+        if isBlocked { return nil }
         // The Sentinels may not have noticed yet that some of them are down, too.
         let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
         let neededVotes = max(majority, entry.integer("quorum") ?? 1)

@@ -129,9 +129,11 @@ struct Recovery {
 
     /// The members that replicate from a master, or will once they run, except those declared lost.
     func replicas(of master: Member) -> [Member] {
-        members.filter { member in
+        let attached = Set(copies.attachedReplicas(of: master.name).map(\.node))
+        if attached.isEmpty, master.line == nil { return [] }
+        return members.filter { member in
             guard !lost.contains(member), !member.isGhost else { return false }
-            return member.line?.masterID.map { $0 == master.line?.id } ?? (copies[member.name].master == master.name)
+            return member.line?.masterID.map { $0 == master.line?.id } ?? attached.contains(member.name)
         }
     }
 

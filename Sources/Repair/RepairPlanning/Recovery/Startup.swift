@@ -51,9 +51,9 @@ enum Startup {
         let blocker = diagnosis.blockers.first { $0.blocks(.start) && $0.nodes.contains(node) }
         guard blocker == nil, examination.hosts.stoppedServer(named: node) == nil else { return blocker }
         // A firewall or a wrong bind makes a running server refuse connections, too.
-        return diagnosis.unfilteredFindings.first { finding in
+        return diagnosis.findingsByNode[node]?.first { finding in
             let breaksConnections = finding.ownSeverity >= .error && finding.rule.breaks.contains("connections")
-            return breaksConnections && !finding.isForRecovery && finding.nodes.contains(node)
+            return breaksConnections && !finding.isForRecovery
         }
     }
 
