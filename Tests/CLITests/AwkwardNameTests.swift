@@ -42,7 +42,7 @@ import UserText
             ]
             for command in commands {
                 let run = try await directory.run(command)
-                #expect(run.text.contains("made-up"), "\(command) does not print the name: \(run.text)")
+                #expect(run.text.utf8.contains("made-up".utf8), "\(command) does not print the name: \(run.text)")
                 try Self.expectText(run.text, format: "terminal")
             }
             for format in Self.reportFormats {
