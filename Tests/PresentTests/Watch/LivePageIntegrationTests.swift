@@ -16,7 +16,7 @@ import Testing
 /// The live page in a real browser.
 @Suite(.integration, .serialized, .requires(.chromium))
 struct LivePageIntegrationTests {
-    private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
+    private let evil = "<img src=x onerror=document.title=1>\u{202E}:1"
 
     /// A scan of three nodes, of which one is down.
     private func round(_ findingMessage: String, at time: Date, in language: Language) throws -> Watch.Round {
