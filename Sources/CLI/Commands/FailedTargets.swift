@@ -64,9 +64,15 @@ struct FailedTargets {
         let names = Language.current.names(lockedNodes)
         let hint = Self.newLine + passwordHint
         if lockedNodes.count == 1 {
-            return CommandError(.authentication, localized: "\(names) requires a password, and none was given.\(hint)")
+            return CommandError(
+                .authentication,
+                localized: "\(names) requires a password, and none was given.\(lines: hint)"
+            )
         }
-        return CommandError(.authentication, localized: "\(names) require a password, and none was given.\(hint)")
+        return CommandError(
+            .authentication,
+            localized: "\(names) require a password, and none was given.\(lines: hint)"
+        )
     }
 
     private var passwordHint: String {

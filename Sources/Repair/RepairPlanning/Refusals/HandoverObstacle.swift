@@ -44,7 +44,7 @@ enum HandoverObstacle: Refusal {
             language.localized(
                 """
                 Sentinel could promote \(language.names(rivals)) instead of \(replica).\nSentinel prefers the lowest \
-                priority. \(remedy.text)\nThen run this command again with --wait 30s.\n\
+                priority. \(lines: remedy.text)\nThen run this command again with --wait 30s.\n\
                 Restore the priority once you no longer need to undo the failover.
                 """
             )

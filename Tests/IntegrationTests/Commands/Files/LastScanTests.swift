@@ -65,7 +65,10 @@ extension RealClusters {
                 let password = ["REDISCLI_AUTH": "hunter2"]
                 let closed = try await cluster.doctor("scan", target)
                 #expect(closed.exit == 77, "\(closed.text)")
-                #expect(closed.errors.contains("\(target) requires a password, and none was given"), "\(closed.text)")
+                #expect(
+                    closed.errors.contains("\(target) requires a password, and none was given.\n"),
+                    "\(closed.text)"
+                )
 
                 let page = cluster.directory.file("page.html")
                 let scan = try await cluster.doctor(
