@@ -58,7 +58,12 @@ struct RemoteHostScan: Sendable {
         sample.system = await SystemCollector(files: files, known: known).collect(nodes)
         sample.addStopped(nodes, of: peers, files: files, known: known)
         if let host = sample.system.hosts.first?.host {
-            sample.system.firewall = FirewallReader(files: files).facts(host)
+            if let rules = FirewallReader(files: files).facts(host) {
+                sample.system.firewall = rules
+            } else {
+                let failure = ShellError("the firewall has too many rules to be examined")
+                sample.system.refusals += nodes.map { .refused($0.name, failure: failure) }
+            }
             sample.system.kernelErrors = KernelLog(files: files).errors(on: host)
         }
         sample.system.settings = HostSettingReader(files: files).facts(of: nodes, processes: sample.system.processes)

@@ -14,12 +14,12 @@ import Testing
                 type filter hook input priority -1; policy accept;
                 ip saddr @banned reject
             """
-        #expect(FirewallReader.facts("db2", text: text).map(\.peers) == ["10.0.0.5 203.0.113.0/24"])
-        #expect(FirewallReader.facts("db2", text: text).map(\.nftTable) == ["inet guard"])
+        #expect(FirewallReader.facts("db2", text: text)?.map(\.peers) == ["10.0.0.5 203.0.113.0/24"])
+        #expect(FirewallReader.facts("db2", text: text)?.map(\.nftTable) == ["inet guard"])
     }
 
-    private func ranges(_ text: String) -> String {
-        FirewallReader.facts("db2", text: text).map { "\($0.firstPort ?? -1)-\($0.lastPort ?? -1)" }.joined(
+    private func ranges(_ text: String) -> String? {
+        FirewallReader.facts("db2", text: text)?.map { "\($0.firstPort ?? -1)-\($0.lastPort ?? -1)" }.joined(
             separator: " "
         )
     }
@@ -49,8 +49,32 @@ import Testing
     @Test("a policy lets through the ports that rules accept")
     func exceptions() {
         let chain = "chain input {\ntype filter hook input priority filter; policy drop;\n"
-        func allowed(_ rule: String) -> String? { FirewallReader.facts("db2", text: chain + rule).first?.exceptPorts }
+        func allowed(_ rule: String) -> String? { FirewallReader.facts("db2", text: chain + rule)?.first?.exceptPorts }
         #expect(allowed("tcp dport { 22, 7000-7005 } accept") == "22-22,7000-7005")
         #expect(allowed("tcp dport != 17000 accept") == "0-16999,17001-65535")
+    }
+
+    @Test(
+        "a rule is no exception to the policy of another table's chain with the same name",
+        arguments: [
+            """
+            table inet a {\nchain input {\ntype filter hook input priority 0; policy drop;\ntcp dport 22 accept
+            table inet b {\nchain input {\ntype filter hook input priority 5; policy accept;\ntcp dport 7000 accept
+            """,
+            """
+            :INPUT DROP [0:0]\n[0:0] -A INPUT -p tcp --dport 22 -j ACCEPT
+            :INPUT ACCEPT [0:0]\n[0:0] -A INPUT -p tcp --dport 7000 -j ACCEPT
+            """,
+        ]
+    )
+    func otherTable(text: String) {
+        #expect(FirewallReader.facts("db2", text: text)?.map(\.exceptPorts) == ["22-22"])
+    }
+
+    @Test("a firewall beyond a limit yields no rules at all")
+    func limits() {
+        #expect(ranges(String(repeating: "drop\n", count: 50_001)) == nil)
+        let ports = stride(from: 2, through: 4000, by: 2).map(String.init).joined(separator: ", ")
+        #expect(ranges("tcp dport { \(ports) } drop") == nil)
     }
 }

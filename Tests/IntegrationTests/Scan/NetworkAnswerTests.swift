@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -67,6 +68,56 @@ extension RealClusters {
 
         @Test("a firewall that only the open replication link survives", .tags(.long), .requires(.root, .ip, .nft))
         func firewall() async throws {
+            try await withMasterAndReplica { hosts, arguments, _ in
+                try await hosts.scan(arguments).expect("failover", is: "yes")
+
+                let rule = "ip saddr 10.78.0.1 tcp dport 6379 tcp flags & (syn|ack) == syn reject with tcp reset;"
+                try await hosts.shell(
+                    "nft 'table inet t { chain c { type filter hook input priority 0; \(rule) }; }'",
+                    on: 2
+                )
+                try await hosts.scan(arguments).expect(
+                    "failover",
+                    is: "no",
+                    by: "replication/failover-would-fail"
+                )
+
+                try await hosts.shell("redis-cli -h 10.78.0.2 REPLICAOF NO ONE")
+                let attempt = try await hosts.run(["redis-cli", "-h", "10.78.0.2", "PING"], on: 1)
+                #expect(attempt.text.contains("Connection refused"))
+            }
+        }
+
+        @Test("a long firewall is read to its end, or makes the scan incomplete", .requires(.root, .ip, .nft))
+        func longFirewall() async throws {
+            try await withMasterAndReplica { hosts, arguments, directory in
+                func scan(bans: Int) async throws -> ScanReport {
+                    let rules = (0..<bans).map { "ip saddr 198.18.\($0 / 256).\($0 % 256) drop" }
+                    let file = directory.file("rules")
+                    try """
+                    flush ruleset
+                    table inet t { chain c { type filter hook input priority 0;
+                    \(rules.joined(separator: "\n"))
+                    tcp dport 6379 reject with tcp reset
+                    }; }
+                    """.write(toFile: file, atomically: true, encoding: .utf8)
+                    try await hosts.shell("nft -f \(file)", on: 2)
+                    return try await hosts.scan(arguments)
+                }
+
+                let long = try await scan(bans: 3000)
+                #expect(long.problems.contains { $0.rule == "network/firewall-drops" }, "\(long.overview)")
+
+                let tooLong = try await scan(bans: 50_000)
+                #expect(!tooLong.findings.contains { $0.rule == "network/firewall-drops" }, "\(tooLong.overview)")
+                #expect(tooLong.collection.contains { $0.detail?.contains("firewall has too many rules") == true })
+            }
+        }
+
+        /// Runs a master on the first host and its replica on the second, and passes the arguments that scan both hosts.
+        private func withMasterAndReplica(
+            _ body: (TestHosts, [String], TemporaryDirectory) async throws -> Void
+        ) async throws {
             try await TestHosts.with(count: 2) { hosts in
                 func replication(on host: Int) async throws -> String {
                     try await hosts.run(["redis-cli", "-h", "10.78.0.\(host)", "INFO", "replication"]).output
@@ -86,22 +137,7 @@ extension RealClusters {
                 let prefix = try await hosts.run(["ip", "netns", "identify"]).output.dropLast(2)
                 // The simulated hosts share their processes with this one.
                 let via = ["--no-host", "--via", "sh -c 'exec ip netns exec \(prefix)${0##*.} $1' {host}"]
-                try await hosts.scan(["10.78.0.1:6379"] + via).expect("failover", is: "yes")
-
-                let rule = "ip saddr 10.78.0.1 tcp dport 6379 tcp flags & (syn|ack) == syn reject with tcp reset;"
-                try await hosts.shell(
-                    "nft 'table inet t { chain c { type filter hook input priority 0; \(rule) }; }'",
-                    on: 2
-                )
-                try await hosts.scan(["10.78.0.1:6379"] + via).expect(
-                    "failover",
-                    is: "no",
-                    by: "replication/failover-would-fail"
-                )
-
-                try await hosts.shell("redis-cli -h 10.78.0.2 REPLICAOF NO ONE")
-                let attempt = try await hosts.run(["redis-cli", "-h", "10.78.0.2", "PING"], on: 1)
-                #expect(attempt.text.contains("Connection refused"))
+                try await body(hosts, ["10.78.0.1:6379"] + via, directory)
             }
         }
     }

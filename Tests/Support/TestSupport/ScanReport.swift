@@ -101,6 +101,7 @@ package struct ScanReport: Decodable {
 
     package struct Collected: Decodable {
         package let node, collector, status: String
+        package let detail: String?
     }
 
     /// A text, a number or nothing.

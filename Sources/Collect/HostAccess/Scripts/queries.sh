@@ -62,9 +62,8 @@ f_firewall() {
     # nft breaks the elements of a set into lines that end in a comma, so awk joins these lines.
     { nft list ruleset; iptables-save -c; iptables-legacy-save -c; } 2>/dev/null |
         awk '{ printf "%s%s", $0, /,$/ ? "" : "\n" }' |
-        cut -c 1-20000 |
         grep -E 'table |set |elements |chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' |
-        head -n 1000
+        head -n 50001
 }
 
 # f_kernel

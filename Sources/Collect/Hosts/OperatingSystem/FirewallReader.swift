@@ -6,14 +6,22 @@ import Platform
 struct FirewallReader {
     let files: FileTree
 
-    func facts(_ host: String) -> [FirewallRuleFact] {
+    /// `f_firewall` prints one line more, which shows that the list goes on.
+    private static let maxLines = 50_000
+
+    /// Nil if the firewall exceeds the limits.
+    ///
+    /// A part of it would mislead, because any later rule may accept what a policy drops.
+    func facts(_ host: String) -> [FirewallRuleFact]? {
         Self.facts(host, text: files.output(of: ShellQuery.firewall) ?? "")
     }
 
-    static func facts(_ host: String, text: String) -> [FirewallRuleFact] {
+    static func facts(_ host: String, text: String) -> [FirewallRuleFact]? {
         var nftables = Table(host: host)
         var iptables = Table(host: host)
-        for line in text.split(separator: "\n") {
+        let lines = text.split(separator: "\n")
+        guard lines.count <= maxLines else { return nil }
+        for line in lines {
             let tokens = line.split { $0.isWhitespace || $0 == ";" || $0 == "," }.map(String.init)
             guard let first = tokens.first else { continue }
             let text = String(line.drop(while: \.isWhitespace))
@@ -22,7 +30,10 @@ struct FirewallReader {
             } else {
                 nftables.parseNftablesLine(tokens, text: text)
             }
+            if nftables.isTooLarge || iptables.isTooLarge { return nil }
         }
+        nftables.endPolicies()
+        iptables.endPolicies()
         // If iptables is a front end to nftables, both list the same rules.
         return nftables.facts.isEmpty ? iptables.facts : nftables.facts
     }
@@ -31,16 +42,21 @@ struct FirewallReader {
 /// The chains of one firewall, read from top to bottom.
 private struct Table {
     let host: String
-    var facts: [FirewallRuleFact] = []
+    private(set) var facts: [FirewallRuleFact] = []
     private var name: String?
     private var chain = ""
     private var direction: String?
     /// Named sets of addresses or ports, such as the bans of fail2ban.
     private var sets: [String: [String]] = [:]
     private var set = ""
+    /// The drop policies of the current table, by chain: the index in `facts`, and the ports that rules accept.
+    private var policies: [String: (index: Int, accepted: RangeSet<Int>)] = [:]
+    /// The words of all rules, counted with the elements of their sets and once for each range of ports.
+    private var size = 0
 
-    /// A rule has a row for each range of its ports, so both are bounded.
-    private static let maxFacts = 10_000
+    var isTooLarge: Bool { size > Self.maxSize }
+
+    private static let maxSize = 2_000_000
     private static let maxTextLength = 400
 
     init(host: String) { self.host = host }
@@ -51,7 +67,9 @@ private struct Table {
     /// `tcp dport { 22, 80-90 } counter packets 3 bytes 180 drop`.
     mutating func parseNftablesLine(_ tokens: [String], text: String) {
         let tokens = tokens.flatMap { sets[$0] ?? [$0] }
+        size += tokens.count
         if tokens[0] == "table" {
+            endPolicies()
             name = tokens.dropFirst().prefix(2).joined(separator: " ")
         } else if tokens[0] == "set", tokens.count > 1 {
             set = "@" + tokens[1]
@@ -92,8 +110,10 @@ private struct Table {
     mutating func parseIptablesLine(_ tokens: [String], text: String) {
         func count(_ word: String) -> Int? { Int(word.dropFirst().prefix { $0 != ":" }) }
         if tokens[0].hasPrefix(":") {
-            guard tokens.count == 3, tokens[1] == "DROP" else { return }
             chain = String(tokens[0].dropFirst())
+            // Each table declares its chains anew.
+            endPolicy(of: chain)
+            guard tokens.count == 3, tokens[1] == "DROP" else { return }
             direction = Self.directions[chain.lowercased()]
             addPolicy("\(chain): policy DROP", packets: count(tokens[2]))
             return
@@ -131,7 +151,8 @@ private struct Table {
         let half = Self.maxTextLength / 2
         let text = text.count > Self.maxTextLength ? "\(text.prefix(half)) … \(text.suffix(half))" : text
         let ranges: [Range<Int>?] = Self.ports(after: portName, in: tokens).map { Array($0.ranges) } ?? [nil]
-        for range in ranges where facts.count < Self.maxFacts {
+        size += ranges.count * tokens.count
+        for range in ranges where !isTooLarge {
             facts.append(
                 FirewallRuleFact(
                     host: host,
@@ -149,13 +170,13 @@ private struct Table {
     }
 
     private mutating func addPolicy(_ text: String, packets: Int? = nil) {
+        policies[chain] = (facts.count, RangeSet())
         facts.append(
             FirewallRuleFact(
                 host: host,
                 chain: chain,
                 direction: direction,
                 text: text,
-                exceptPorts: "",
                 packets: packets,
                 nftTable: name
             )
@@ -164,17 +185,22 @@ private struct Table {
 
     /// Records the ports of an accept rule as exceptions to its chain's drop policy.
     private mutating func allow(_ tokens: [String], portName: String) {
-        guard let index = facts.firstIndex(where: { $0.chain == chain && $0.exceptPorts != nil }) else { return }
+        guard policies[chain] != nil else { return }
         // A rule limited to certain states, interfaces or protocols says nothing about new connections between nodes.
         let isNarrow = tokens.contains { word in
             ["state", "ctstate", "--ctstate", "--state", "-i", "iif", "iifname", "icmp", "icmpv6", "udp"].contains(word)
         }
         let allowed = Self.ports(after: portName, in: tokens) ?? (isNarrow ? RangeSet() : Self.allPorts)
-        let ports = allowed.ranges.map { "\($0.lowerBound)-\($0.upperBound - 1)" }
-        facts[index].exceptPorts = ([facts[index].exceptPorts ?? ""] + ports).filter { !$0.isEmpty }.joined(
-            separator: ","
-        )
+        policies[chain]?.accepted.formUnion(allowed)
     }
+
+    private mutating func endPolicy(of chain: String) {
+        guard let policy = policies.removeValue(forKey: chain) else { return }
+        facts[policy.index].exceptPorts = policy.accepted.ranges.map { "\($0.lowerBound)-\($0.upperBound - 1)" }
+            .joined(separator: ",")
+    }
+
+    mutating func endPolicies() { for chain in policies.keys { endPolicy(of: chain) } }
 
     private static let allPorts = RangeSet(0..<65_536)
 
