@@ -69,6 +69,22 @@ extension RealClusters {
             }
         }
 
+        @Test("no MEET interrupts the bus links of a node that publishes messages")
+        func publisher() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                try await lose([0], in: cluster)
+                for node in cluster.members {
+                    try node.execute("CONFIG", "RESETSTAT")
+                    try #require(try node.ask("PUBLISH", "news", "1").integer == 0)
+                }
+                let fix = try await cluster.apply()
+                for node in cluster.members {
+                    #expect(try !isUncovered([0], member: node, in: cluster), "\(fix.text)")
+                    #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
+                }
+            }
+        }
+
         @Test("lost slots are not assigned while a master can't be queried")
         func partialView() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
