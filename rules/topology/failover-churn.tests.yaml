@@ -91,6 +91,7 @@ tests:
       bus_link:
         - { observer: "h:2", peer: "h:1", direction: to, age_ms: 40000 }
         - { observer: "h:1", peer: "h:2", direction: to, age_ms: 8000000 }
+        - { observer: "h:4", peer: "h:2", direction: to, age_ms: 30000 }
         - { observer: "h:1", peer: "h:2", direction: from, age_ms: 40000 }
         - { observer: "h:5", peer: "h:2", direction: to, age_ms: 60000 }
     expect: [{ case: undated, master: "h:1", times: 4 }]

@@ -91,9 +91,11 @@ cases:
       JOIN counter AS c ON c.node = m.node AND c.name = 'vote_requests' AND c.trend = 'past'
       LEFT JOIN maintenance AS w ON w.node = m.node
       WHERE m.node NOT IN (SELECT l.node FROM server_log AS l)
-        -- Peers reconnect to a node that stalls, so a new link to a server that has run for longer dates an outage.
-        AND s.master IN (SELECT b.peer FROM bus_link AS b WHERE b.direction = 'to' AND b.age_ms < 600000
-          AND b.observer IN (SELECT o.node FROM node AS o WHERE o.uptime_seconds > 600))
+        -- Peers reconnect to a node that stalls, so new links from most servers that have run for longer date an outage.
+        -- CLUSTER MEET also replaces a link, but only that of its sender.
+        AND s.master IN (SELECT b.peer FROM bus_link AS b JOIN node AS o ON o.node = b.observer
+          WHERE b.direction = 'to' AND o.uptime_seconds > 600
+          GROUP BY b.peer HAVING SUM(b.age_ms < 600000) * 2 > COUNT(*))
       GROUP BY s.master
       HAVING times >= 3
     message: "The shard of {master:node} has had {times} unplanned failover elections since its servers started, and
