@@ -29,7 +29,7 @@ import Testing
     private func read(_ version: String, file: String, as query: DetailQuery) throws -> DetailFacts {
         let values = try replies(version, file: file)
         var details = DetailFacts()
-        let reader = DetailReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
+        let reader = DetailReader(node: "h:1", clockMilliseconds: 1_900_000_000_000, includesUserData: false)
         for value in values where value.error == nil { reader.read(value, to: query, into: &details) }
         return details
     }
@@ -67,6 +67,18 @@ import Testing
         #expect(details.busLinks.allSatisfy { ($0.ageMilliseconds ?? -1) >= 0 && $0.bufferBytes != nil })
     }
 
+    @Test("the age of a bus link includes the fraction of the server's current second")
+    func linkAge() {
+        let fields: [RESPValue] = [
+            .bulk(Array("direction".utf8)), .bulk(Array("to".utf8)), .bulk(Array("node".utf8)), .bulk(Array("aa".utf8)),
+            .bulk(Array("create-time".utf8)), .integer(1_899_999_997_800),
+        ]
+        var details = DetailFacts()
+        DetailReader(node: "h:1", clockMilliseconds: 1_900_000_000_900, includesUserData: false)
+            .read(.array([.array(fields)]), to: .busLinks, into: &details)
+        #expect(details.busLinks.map(\.ageMilliseconds) == [3_100])
+    }
+
     @Test("a long command is named and counted, never quoted")
     func slowEntry() throws {
         let argv = ["CONFIG", "SET", "requirepass", "secret", "... (7 more arguments)"]
@@ -75,7 +87,7 @@ import Testing
             .bulk(Array("10.0.0.1:5000".utf8)), .bulk([]),
         ])
         var details = DetailFacts()
-        let reader = DetailReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
+        let reader = DetailReader(node: "h:1", clockMilliseconds: 1_900_000_000_000, includesUserData: false)
         reader.read(.array([entry]), to: .slowlog, into: &details)
         let fact = try #require(details.slowEntries.first)
         #expect(fact.command == "config|set" && fact.arguments == 11 && fact.clientHost == "10.0.0.1")
@@ -89,7 +101,7 @@ import Testing
     )
     func junk(name: String) throws {
         let query = try #require(DetailQuery.allCases.first { "\($0)" == name })
-        let reader = DetailReader(node: "h:1", clockSeconds: nil, includesUserData: true)
+        let reader = DetailReader(node: "h:1", clockMilliseconds: nil, includesUserData: true)
         let shapes: [RESPValue] = [
             .null, .integer(7), .bulk(Array("x".utf8)), .array([]), .array([.null, .integer(1), .array([.array([])])]),
             .map([RESPPair(key: .null, value: .array([]))]),
@@ -104,7 +116,7 @@ import Testing
     @Test("a command missing from COMMAND INFO is disabled; Sentinel connections are recognized by name")
     func sentinels() {
         var details = DetailFacts()
-        let reader = DetailReader(node: "h:1", clockSeconds: nil, includesUserData: false)
+        let reader = DetailReader(node: "h:1", clockMilliseconds: nil, includesUserData: false)
         reader.read(.array([.null, .array([])]), to: .neededCommands, into: &details)
         #expect(details.missingCommands.map(\.command) == [DetailQuery.requiredCommands[0]])
         let names = [

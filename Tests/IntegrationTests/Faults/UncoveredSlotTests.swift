@@ -1,4 +1,5 @@
 import ClusterModel
+import Foundation
 import RESP
 import TestSupport
 import Testing
@@ -66,6 +67,23 @@ extension RealClusters {
                 for node in cluster.members {
                     #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
                 }
+            }
+        }
+
+        @Test("the bus links that a repair of all masters replaces are not reported as outages")
+        func renewedLinks() async throws {
+            try await TestCluster.with(nodeTimeout: 15_000) { cluster in
+                let slots = [100, 8_000, 16_000]
+                try await wait(for: "links that are older than those of a new cluster") {
+                    let links = try cluster.members.flatMap { try $0.ask("CLUSTER", "LINKS").array ?? [] }
+                    let times = links.compactMap { $0["create-time"]?.integer }
+                    let newest = try #require(times.max())
+                    return Date.now.timeIntervalSince1970 - Double(newest) / 1000 > 10
+                }
+                for slot in slots { try await lose([slot], in: cluster) }
+                let fix = try await cluster.apply()
+                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(try await cluster.scan().report.problems.map(\.rule) == [])
             }
         }
 

@@ -33,7 +33,7 @@ struct DetailCollector {
         }
         var reader = DetailReader(
             node: sample.name,
-            clockSeconds: sample.clockMilliseconds.map { Int($0 / 1000) },
+            clockMilliseconds: sample.clockMilliseconds.map { Int($0) },
             includesUserData: access.includesUserData
         )
         reader.lines = lines

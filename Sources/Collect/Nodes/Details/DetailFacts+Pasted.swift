@@ -15,8 +15,12 @@ extension DetailFacts {
         for (command, reply) in replies {
             guard let query = queries[command] else { continue }
             let newest = reply.array?.compactMap { $0.array?.dropFirst().first?.integer }.max()
-            let clock = [.slowlog, .latencyLatest].contains(query) ? newest.map { Int($0) } : nil
-            DetailReader(node: node, clockSeconds: clock, includesUserData: false).read(reply, to: query, into: &self)
+            let clock = [.slowlog, .latencyLatest].contains(query) ? newest.map { Int($0).times(1000) } : nil
+            DetailReader(node: node, clockMilliseconds: clock, includesUserData: false).read(
+                reply,
+                to: query,
+                into: &self
+            )
             sentQueries.insert(query)
         }
     }

@@ -8,8 +8,8 @@ import Samples
 /// Fields that a version lacks stay NULL, and a malformed reply produces no row.
 struct DetailReader {
     let node: NodeName
-    /// The node's clock, Unix time in seconds; ages are counted from it.
-    let clockSeconds: Int?
+    /// The node's clock, Unix time in milliseconds; ages are counted from it.
+    let clockMilliseconds: Int?
     let includesUserData: Bool
     /// `total_net_output_bytes` of INFO.
     var sentBytes: Int?
@@ -18,6 +18,8 @@ struct DetailReader {
     var lines: SharedLines?
     var usesTLS = false
     var replicationPorts = ReplicationPorts(nil)
+
+    private var clockSeconds: Int? { clockMilliseconds.map { $0 / 1000 } }
 
     func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
@@ -236,7 +238,7 @@ struct DetailReader {
             // The server reads from a connection as soon as it is established.
             made: reply["events"]?.string.map { $0.contains("r") },
             ageMilliseconds: created.flatMap { created in
-                clockSeconds.map { max(0, $0.times(1000).minus(Int(created))) }
+                clockMilliseconds.map { max(0, $0.minus(Int(created))) }
             },
             bufferBytes: reply["send-buffer-allocated"]?.integer.map { Int($0) },
             waitingBytes: reply["send-buffer-used"]?.integer.map { Int($0) }

@@ -75,7 +75,10 @@ extension NodePoll {
                 commandStats = replies.popFirst()?.string.map { InfoText($0, sharing: lines) }
             }
             slowEntry = replies.first?.array?.first.flatMap {
-                DetailReader(node: sample.name, clockSeconds: nil, includesUserData: false).slowEntry($0, kind: "slow")
+                DetailReader(node: sample.name, clockMilliseconds: nil, includesUserData: false).slowEntry(
+                    $0,
+                    kind: "slow"
+                )
             }
             sample.config = earlier.config
             if earlier.config != nil, baseline.mayHaveNewSettings(commandStats) {

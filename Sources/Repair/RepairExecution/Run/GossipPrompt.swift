@@ -1,4 +1,5 @@
 import ClusterModel
+import Examination
 import Platform
 import RESP
 import RepairPlanning
@@ -10,7 +11,6 @@ import RepairPlanning
 struct GossipPrompt {
     /// Messages that a node does not send again, by their names in CLUSTER INFO.
     private static let unrepeatedMessages = ["publish", "publishshard", "module"]
-    private static let reconnectTimeout: Duration = .seconds(2)
 
     let connections: RepairConnections
 
@@ -59,7 +59,7 @@ struct GossipPrompt {
 
     /// The next step may be a failover, which needs the link.
     private func waitForLink(from node: NodeName, to peer: ClusterNode) async {
-        let deadline = connections.clock.now + Self.reconnectTimeout
+        let deadline = connections.clock.now + RenewedLink.reconnectTime
         while connections.clock.now < deadline, let view = try? await connections.view(of: node) {
             let isMeeting = view.nodes.contains { $0.flags.contains(.handshake) && $0.endpoint == peer.endpoint }
             if !isMeeting, view[peer.id]?.isResponsive == true { return }
@@ -71,6 +71,7 @@ struct GossipPrompt {
     func sendPacket(from node: NodeName, to peer: ClusterNode) async {
         guard let bus = peer.busPort else { return }
         let arguments: [RESPCommand.Argument] = ["MEET", .text(peer.host), .number(peer.port), .number(bus)]
+        connections.memory?.record(RenewedLink(from: node, to: peer.id, at: connections.clock.now))
         _ = try? await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: node)
     }
 }

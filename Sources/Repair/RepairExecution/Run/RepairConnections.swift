@@ -60,6 +60,8 @@ actor RepairConnections {
     let nodeTimeout: Duration
     /// How long a replica keeps trying after CLUSTER FAILOVER: 5 s, or cluster-manual-failover-timeout in Valkey 8.1.
     let manualFailoverTimeout: Duration
+    /// That of the scans between the steps, which is told what the repair changes.
+    let memory: ScanMemory?
     private let connect: Connector
     private var credentials: RepairCredentials
     /// Connections that are open or still connecting.
@@ -73,11 +75,17 @@ actor RepairConnections {
     nonisolated var conditions: ConditionChecker { ConditionChecker(connections: self) }
     nonisolated var resolver: CommandResolver { CommandResolver(connections: self) }
 
-    init(access: ClusterAccess, examination: Examination, connect: @escaping Connector = network) {
+    init(
+        access: ClusterAccess,
+        examination: Examination,
+        memory: ScanMemory? = nil,
+        connect: @escaping Connector = network
+    ) {
         let endpoints = Dictionary(examination.sample.nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         self.access = access
         self.endpoints = endpoints
         self.connect = connect
+        self.memory = memory
         nodesOnThisHost = examination.hosts.localNodes
         let nodes = examination.sample.nodes
         func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }

@@ -81,11 +81,10 @@ package struct RepairLoop: Sendable {
 
     private func makeRound(from examination: Examination) -> RepairRun {
         RepairRun(
-            connections: RepairConnections(access: access, examination: examination),
+            connections: RepairConnections(access: access, examination: examination, memory: memory),
             examination: examination,
             journal: journal,
             options: options,
-            memory: memory,
             reexamine: reexamine
         )
     }

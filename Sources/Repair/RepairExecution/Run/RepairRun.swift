@@ -45,7 +45,6 @@ package struct RepairRun: Sendable {
         examination: Examination,
         journal: Journal,
         options: RepairOptions = RepairOptions(),
-        memory: ScanMemory? = nil,
         reexamine: @escaping Reexamine
     ) {
         executor = RepairExecutor(
@@ -56,7 +55,7 @@ package struct RepairRun: Sendable {
         )
         rescanner = Rescanner(clock: connections.clock, reexamine: reexamine)
         self.journal = journal
-        self.memory = memory
+        memory = connections.memory
         firstScan = examination
         latestScan = examination
     }
