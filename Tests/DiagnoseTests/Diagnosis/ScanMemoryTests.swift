@@ -6,7 +6,6 @@ import RuleFormat
 import Rules
 import SampleCluster
 import Samples
-import TestSupport
 import Testing
 
 @testable import Examination
@@ -49,23 +48,6 @@ import Testing
         let rechecks = memory.knowledge.rechecks(for: diagnosis, observedIn: time...time, settling: settling)
         memory.remember(diagnosis)
         return rechecks.map { ($0.time - start) / .seconds(1) }
-    }
-
-    @Test(
-        "only the link that a repair has replaced loses its age; a link that is made later may show an outage",
-        arguments: [(4_800, nil), (1_000, 1_000), (60_000, 60_000)] as [(Int, Int?)]
-    )
-    func renewedLink(age: Int, expected: Int?) throws {
-        let peer = try #require(NodeID(String(repeating: "a", count: 40)))
-        var node = NodeSample(endpoint: Endpoint(host: "h", port: 1), seed: true, state: .answered)
-        node.answeredAt = start + .seconds(5)
-        node.details = DetailFacts()
-        node.details?.busLinks = [(peer.text, "to"), (peer.text, "from"), ("other", "to")].map { id, direction in
-            BusLinkFact(observer: "h:1", peerID: id, direction: direction, ageMilliseconds: age)
-        }
-        memory.record(RenewedLink(from: node.name, to: peer, at: start))
-        let sample = LiveSample(nodes: [node]).omittingAges(of: memory.renewedLinks)
-        #expect(sample.nodes[0].details?.busLinks.map(\.ageMilliseconds) == [expected, age, age])
     }
 
     @Test("a finding is checked again unless a scan of the last half minute has reported it")

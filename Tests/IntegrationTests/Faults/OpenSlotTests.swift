@@ -95,6 +95,28 @@ extension RealClusters {
             }
         }
 
+        @Test("finishing a migration keeps the bus links of a cluster that uses Pub/Sub", arguments: [false, true])
+        func pubSub(hasPublished: Bool) async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                let (_, target) = try cluster.ownerAndOther(of: slot)
+                try cluster.cutOffMove(of: slot, keys: 20)
+                var subscriber = try NodeClient(port: target.port)
+                for node in cluster.members { try node.execute("CONFIG", "RESETSTAT") }
+                if hasPublished {
+                    for node in cluster.members { try #require(try node.ask("PUBLISH", "news", "1").integer == 0) }
+                } else {
+                    _ = try subscriber.send([["SUBSCRIBE", "news"]])
+                }
+                let fix = try await cluster.apply()
+                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(try target.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer == 20)
+                for node in cluster.members {
+                    #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
+                }
+                _ = consume subscriber
+            }
+        }
+
         private func expectFoundAndClosed(on node: TestServer, in cluster: TestCluster, exit: Int) async throws {
             let rule = "slots/slot-half-open"
             let scan = try await cluster.scan()

@@ -1,5 +1,4 @@
 import ClusterModel
-import Foundation
 import RESP
 import TestSupport
 import Testing
@@ -30,12 +29,14 @@ extension RealClusters {
                 let evidence = findings.flatMap(\.evidence).map(\.source)
                 #expect(evidence.contains { $0.contains("(neighbours)") })
 
+                for member in cluster.members { try member.execute("CONFIG", "RESETSTAT") }
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0 && fix.output.contains("this master, which holds their keys"), "\(fix.text)")
+                // MEET would hasten the gossip, but drop the first Pub/Sub messages of the returning clients.
+                for member in cluster.members {
+                    #expect(try member.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
+                }
                 let id = try cluster.id(of: masters[1])
-                #expect(
-                    try cluster.members.allSatisfy { try cluster.view(of: $0).nodes.count == cluster.members.count }
-                )
                 for member in cluster.members {
                     let owner = try cluster.view(of: member).nodes.first { $0.slots.contains(border) }
                     #expect(owner?.id.text == id, "in the view of \(member.name)")
@@ -45,61 +46,6 @@ extension RealClusters {
                 #expect(try cluster.lostKeys([key]).isEmpty)
                 let check = try await cluster.redisCLI("--cluster", "check", cluster.names[0])
                 #expect(check.exit == 0, "\(check.text)")
-            }
-        }
-
-        @Test("no MEET goes to an address that a node shows only to clients", .requires(.server(.valkey91)))
-        func clientAddress() async throws {
-            try await TestCluster.with(nodes: 3, executable: ServerExecutable.valkey91.path) { cluster in
-                for node in cluster.members {
-                    try node.execute("CONFIG", "SET", "cluster-announce-client-ipv4", "127.0.0.2")
-                }
-                try await wait(for: "the gossip") {
-                    try cluster.members.flatMap { try cluster.view(of: $0).nodes }.allSatisfy { $0.host == "127.0.0.2" }
-                }
-                try await lose([0], in: cluster)
-                for node in cluster.members { try node.execute("CONFIG", "RESETSTAT") }
-                let fix = try await cluster.apply("--map", "127.0.0.2=127.0.0.1")
-                #expect(
-                    try cluster.members.allSatisfy { try !isUncovered([0], member: $0, in: cluster) },
-                    "\(fix.text)"
-                )
-                for node in cluster.members {
-                    #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
-                }
-            }
-        }
-
-        @Test("the bus links that a repair of all masters replaces are not reported as outages")
-        func renewedLinks() async throws {
-            try await TestCluster.with(nodeTimeout: 15_000) { cluster in
-                let slots = [100, 8_000, 16_000]
-                try await wait(for: "links that are older than those of a new cluster") {
-                    let links = try cluster.members.flatMap { try $0.ask("CLUSTER", "LINKS").array ?? [] }
-                    let times = links.compactMap { $0["create-time"]?.integer }
-                    let newest = try #require(times.max())
-                    return Date.now.timeIntervalSince1970 - Double(newest) / 1000 > 10
-                }
-                for slot in slots { try await lose([slot], in: cluster) }
-                let fix = try await cluster.apply()
-                #expect(fix.exit == 0, "\(fix.text)")
-                #expect(try await cluster.scan().report.problems.map(\.rule) == [])
-            }
-        }
-
-        @Test("no MEET interrupts the bus links of a node that publishes messages")
-        func publisher() async throws {
-            try await TestCluster.with(nodes: 3) { cluster in
-                try await lose([0], in: cluster)
-                for node in cluster.members {
-                    try node.execute("CONFIG", "RESETSTAT")
-                    try #require(try node.ask("PUBLISH", "news", "1").integer == 0)
-                }
-                let fix = try await cluster.apply()
-                for node in cluster.members {
-                    #expect(try !isUncovered([0], member: node, in: cluster), "\(fix.text)")
-                    #expect(try node.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
-                }
             }
         }
 

@@ -30,8 +30,6 @@ extension RealClusters {
 
                 let fix = try await cluster.doctor("fix", replica.name, "--gone", oldID, "--apply", "--yes")
                 #expect(try cluster.view(of: replica).myself?.isMaster == true, "\(fix.text)")
-                // A MEET would replace the links that carry the request for votes.
-                #expect(try replica.ask("INFO", "commandstats").string?.contains("cluster|meet") == false)
             }
         }
 

@@ -46,7 +46,7 @@ struct Scan: Sendable {
                 try store.assignServerGroup(index + 1)
             }
         }
-        try sample.omittingAges(of: sources.memory?.renewedLinks ?? []).writeFollowUps(to: store)
+        try sample.writeFollowUps(to: store)
         try hosts.write(to: store, numbers: &ordinals)
         try sources.traffic?.write(to: store, isAlone: sources.kind == .capture)
         try sources.inputs?.write(to: store, beside: sample, nodesWithLogs: hosts.nodesWithLogs, numbers: &ordinals)

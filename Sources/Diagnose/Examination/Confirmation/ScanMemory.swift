@@ -32,7 +32,6 @@ package final class ScanMemory: Sendable {
     private struct State {
         var record: Record?
         var hasUnseenChange = false
-        var renewedLinks: [RenewedLink] = []
     }
 
     private let state = Mutex(State())
@@ -57,13 +56,6 @@ package final class ScanMemory: Sendable {
         state.withLock { $0.hasUnseenChange = true }
     }
 
-    /// Records a link that a repair is about to replace; other processes see it as a transient finding at most.
-    package func record(_ link: RenewedLink) {
-        state.withLock { $0.renewedLinks.append(link) }
-    }
-
-    var renewedLinks: [RenewedLink] { state.withLock { $0.renewedLinks } }
-
     /// Compares the nodes with the last scan; a record that has expired, or is about other nodes, is discarded.
     func observe(_ sample: LiveSample, at time: ContinuousClock.Instant) {
         let revisions = Dictionary(sample.nodes.map { ($0.name, NodeRevision(of: $0)) }) { first, _ in first }
@@ -77,8 +69,7 @@ package final class ScanMemory: Sendable {
             if state.hasUnseenChange || record.revisions != revisions { record.knowledge.lastChange = time }
             record.time = time
             record.revisions = revisions
-            state.record = record
-            state.hasUnseenChange = false
+            state = State(record: record)
         }
     }
 

@@ -48,20 +48,14 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [NodeName: Endpoint]
-    /// The cluster nodes that have responded to the scan.
-    let namesByID: [NodeID: NodeName]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
-    /// The nodes that CLUSTER NODES lists with the address of their cluster bus.
-    let nodesShowingInternalAddress: Set<NodeName>
     /// The versions of the nodes that have responded to the scan.
     let versions: [NodeName: ServerVersion]
     /// The shortest cluster-node-timeout; a master that is blocked for that long may be failed over.
     let nodeTimeout: Duration
     /// How long a replica keeps trying after CLUSTER FAILOVER: 5 s, or cluster-manual-failover-timeout in Valkey 8.1.
     let manualFailoverTimeout: Duration
-    /// That of the scans between the steps, which is told what the repair changes.
-    let memory: ScanMemory?
     private let connect: Connector
     private var credentials: RepairCredentials
     /// Connections that are open or still connecting.
@@ -75,22 +69,14 @@ actor RepairConnections {
     nonisolated var conditions: ConditionChecker { ConditionChecker(connections: self) }
     nonisolated var resolver: CommandResolver { CommandResolver(connections: self) }
 
-    init(
-        access: ClusterAccess,
-        examination: Examination,
-        memory: ScanMemory? = nil,
-        connect: @escaping Connector = network
-    ) {
+    init(access: ClusterAccess, examination: Examination, connect: @escaping Connector = network) {
         let endpoints = Dictionary(examination.sample.nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         self.access = access
         self.endpoints = endpoints
         self.connect = connect
-        self.memory = memory
         nodesOnThisHost = examination.hosts.localNodes
         let nodes = examination.sample.nodes
         func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }
-        namesByID = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
-        nodesShowingInternalAddress = Set(nodes.filter(\.showsInternalAddress).map(\.name))
         versions = nodes.reduce(into: [:]) { $0[$1.name] = $1.info.flatMap(ServerVersion.init(info:)) }
         nodeTimeout = .milliseconds(numbers("cluster-node-timeout").min() ?? 15_000)
         manualFailoverTimeout = .milliseconds(numbers("cluster-manual-failover-timeout").max() ?? 5_000)

@@ -81,10 +81,11 @@ package struct RepairLoop: Sendable {
 
     private func makeRound(from examination: Examination) -> RepairRun {
         RepairRun(
-            connections: RepairConnections(access: access, examination: examination, memory: memory),
+            connections: RepairConnections(access: access, examination: examination),
             examination: examination,
             journal: journal,
             options: options,
+            memory: memory,
             reexamine: reexamine
         )
     }

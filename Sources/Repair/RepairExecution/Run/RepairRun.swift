@@ -45,6 +45,7 @@ package struct RepairRun: Sendable {
         examination: Examination,
         journal: Journal,
         options: RepairOptions = RepairOptions(),
+        memory: ScanMemory? = nil,
         reexamine: @escaping Reexamine
     ) {
         executor = RepairExecutor(
@@ -55,7 +56,7 @@ package struct RepairRun: Sendable {
         )
         rescanner = Rescanner(clock: connections.clock, reexamine: reexamine)
         self.journal = journal
-        memory = connections.memory
+        self.memory = memory
         firstScan = examination
         latestScan = examination
     }

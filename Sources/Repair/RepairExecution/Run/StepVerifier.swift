@@ -46,7 +46,6 @@ struct StepVerifier: Sendable {
     private func runChecks(of step: RepairStep) async -> CheckError? {
         let verification = step.verification
         if let delay = verification.delay { await clock.wait(for: delay) }
-        await GossipPrompt(connections: connections).hasten(step)
         for check in verification.checks {
             let failure = await conditions.failure(
                 waitingFor: check,

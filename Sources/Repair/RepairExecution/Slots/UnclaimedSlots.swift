@@ -12,7 +12,7 @@ import RepairPlanning
 /// No command shows or clears the marks. The target clears them when a packet from the source contradicts its view of
 /// the source. So rcdoctor sets a wrong owner for one slot on the target, and gossip corrects it.
 struct UnclaimedSlots {
-    private static let timeout: Duration = .seconds(30)
+    private static let minTimeout: Duration = .seconds(30)
 
     let connections: RepairConnections
     let move: SlotMove
@@ -53,13 +53,16 @@ struct UnclaimedSlots {
             senders.insert((name, view), at: 0)
             break
         }
-        let deadline = connections.clock.now + Self.timeout
+        var prompts: [GossipPrompt?] = []
+        for (name, view) in senders {
+            prompts.append(
+                await GossipPrompt(from: name, view: view, to: (target, move.target.id), connections: connections)
+            )
+        }
+        // Without a prompt, each of the two senders may need half a node timeout.
+        let deadline = connections.clock.now + max(Self.minTimeout, connections.nodeTimeout * 2)
         while connections.clock.now < deadline {
-            // Where MEET is refused, the next ping does the same.
-            for (name, view) in senders {
-                guard let peer = view[move.target.id] else { continue }
-                await GossipPrompt(connections: connections).sendPacket(from: name, to: peer)
-            }
+            for prompt in prompts { await prompt?.send() }
             await connections.clock.waitUninterruptibly(for: .milliseconds(120))
             if try await connections.view(of: target)[move.source.id]?.slots.contains(slot) == true { return }
         }

@@ -203,7 +203,7 @@ extension Condition {
         }
     }
 
-    package func holds(in view: ClusterNodes) -> Bool {
+    private func holds(in view: ClusterNodes) -> Bool {
         switch kind {
         case .slotClosed(let slots): view.myself?.openSlots.contains { slots.contains($0.slot) } == false
         case .slotOpen(let slots): view.myself?.openSlots.count { slots.contains($0.slot) } == slots.count

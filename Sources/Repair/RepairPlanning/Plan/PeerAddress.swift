@@ -2,7 +2,7 @@ package import ClusterModel
 package import Derivations
 import Examination
 import Facts
-package import Samples
+import Samples
 
 /// The address of a server as another server, the receiver, must be given it.
 ///
@@ -109,10 +109,14 @@ extension Examination {
     /// With cluster-announce-client-ipv4 or -ipv6 (Valkey 8.0) and -port (9.0), no reply to a client has that address,
     /// not even CLUSTER NODES. The settings and the connections of the node show it.
     private func hiddenAddress(of node: NodeSample) -> Endpoint? {
-        guard node.hidesHost || node.hidesPort else { return nil }
-        let setting = node.addressSetting
+        func setting(_ name: String) -> String? {
+            node.config?[name]?.text.flatMap { ["", "0"].contains($0) ? nil : $0 }
+        }
+        let hidesHost = ["ipv4", "ipv6"].contains { setting("cluster-announce-client-\($0)") != nil }
+        let hidesPort = ["port", "tls-port"].contains { setting("cluster-announce-client-\($0)") != nil }
+        guard hidesHost || hidesPort else { return nil }
         var hosts = [setting("cluster-announce-ip")]
-        if node.hidesHost {
+        if hidesHost {
             let replicas = clusterMembers.filter { $0.nodes?.myself?.masterID == node.id }
             hosts += replicas.map(\.masterAddress?.host) + [node.localAddress?.host]
         } else {
@@ -139,23 +143,6 @@ extension Examination {
             return isInternal || !dead.contains(address.description)
         }
         return line?.endpoint
-    }
-}
-
-extension NodeSample {
-    /// Whether CLUSTER NODES is known to list this node with the address that the members use.
-    package var showsInternalAddress: Bool { config != nil && !hidesHost && !hidesPort }
-
-    fileprivate var hidesHost: Bool {
-        ["ipv4", "ipv6"].contains { addressSetting("cluster-announce-client-\($0)") != nil }
-    }
-    fileprivate var hidesPort: Bool {
-        ["port", "tls-port"].contains { addressSetting("cluster-announce-client-\($0)") != nil }
-    }
-
-    /// The value of a setting for a host or a port; nil if it is not set.
-    fileprivate func addressSetting(_ name: String) -> String? {
-        config?[name]?.text.flatMap { ["", "0"].contains($0) ? nil : $0 }
     }
 }
 
