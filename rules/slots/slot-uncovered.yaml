@@ -51,7 +51,8 @@ fix:
     risk: disruptive
     procedure: add-uncovered-slots
   - advice:
-      - text: If the nodes.conf of a stopped master lists these slots, start that master and skip the other steps.
+      - text: If the nodes.conf of a stopped master lists these slots, skip the other steps. Follow the advice for that
+          master if this report has any, and otherwise start it.
       - text: Find the master that holds the keys of these slots. If you assign the slots to another master, clients
           cannot reach the keys.
         on: all.masters
