@@ -91,7 +91,7 @@ cases:
       JOIN counter AS c ON c.node = m.node AND c.name = 'vote_requests' AND c.trend = 'past'
       LEFT JOIN maintenance AS w ON w.node = m.node
       WHERE m.node NOT IN (SELECT l.node FROM server_log AS l)
-        -- Peers reconnect to a node that stalls, so new links from most servers that have run for longer date an outage.
+        -- Peers reconnect to a node that stalls, so new links from most long-running servers date an outage.
         -- CLUSTER MEET also replaces a link, but only that of its sender.
         AND s.master IN (SELECT b.peer FROM bus_link AS b JOIN node AS o ON o.node = b.observer
           WHERE b.direction = 'to' AND o.uptime_seconds > 600
