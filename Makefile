@@ -61,7 +61,7 @@ lint: ## check the format, the links and the scripts
 	.ci/install
 	.ci/texts
 	find Sources -name '*.sh' -exec shellcheck --norc scripts/test-installation {} +
-	flake8 --isolated --max-line-length 120 Benchmarks/growth/run Benchmarks/growth/*.py
+	flake8 --isolated --max-line-length 120 Benchmarks/growth/run Benchmarks/growth/*.py Benchmarks/back-up-and-rebalance
 	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 
 clean: ## remove build products

@@ -102,7 +102,7 @@ let package = Package(
             "Sources/Repair/RepairExecution",
             imports: """
                 ClusterModel Derivations Diagnosis Examination Facts HostAccess Hosts Keyspace Localization Nodes
-                Platform RESP RepairPlanning RuleFormat Rules Samples ServerConnection
+                Platform RESP RepairPlanning Replication RuleFormat Rules Samples ServerConnection
                 """,
             plugin: "EmbedFiles"
         ),

@@ -70,7 +70,7 @@ import Testing
     func backup() throws {
         let path = try StoredFiles.fixture("backup.aof")
         #expect(try BackupFile(path: path).origin?.node.text == "127.0.0.1:7004")
-        var reader = try BackupFile.Reader(path: path)
+        var reader = try RestoreSource.Reader(RestoreSource(BackupFile(path: path)))
         #expect(try reader.nextKeys().map { String(decoding: $0.name, as: UTF8.self) } == ["a", "own"])
     }
 

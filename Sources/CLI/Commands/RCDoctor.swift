@@ -29,7 +29,7 @@ struct RCDoctor: AsyncParsableCommand {
                 name: "Maintain",
                 subcommands: [
                     FailoverCommand.self, DrainCommand.self, SpreadCommand.self,
-                    OkToStopCommand.self, UpgradeCommand.self,
+                    OkToStopCommand.self, UpgradeCommand.self, BackupCommand.self, RebalanceCommand.self,
                     GetCommand.self, SetCommand.self, PasswordCommand.self,
                 ]
             ),

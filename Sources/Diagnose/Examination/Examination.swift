@@ -55,6 +55,8 @@ package struct Examination: Sendable {
     package var nodesWithUnknownLease: Set<NodeName> = []
     /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
     package var hasComparedDatasets = false
+    /// Nil unless the slots were measured for a rebalance.
+    package var slotSizes: SlotSizes?
     /// How suggested commands reach the host of a node.
     package var suggestedShell = HostAccess(.ssh(user: nil, config: nil))
     private let cache = Cache()

@@ -76,6 +76,8 @@ package enum BlockedWork: String, Sendable, CaseIterable {
     case restart
     /// Restarting any node.
     case anyRestart = "any_restart"
+    /// A backup that makes any server overwrite its RDB file.
+    case save
     /// Planning an upgrade of servers whose ACL rules the new version rejects.
     case upgrade
 }

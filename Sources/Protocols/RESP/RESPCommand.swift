@@ -38,6 +38,9 @@ package struct RESPCommand: Hashable, Sendable {
         argv = [.text(name)] + arguments
     }
 
+    /// - Parameter argv: the name and the arguments; many commands can share the storage of their constant words.
+    package init(argv: [Argument]) { self.argv = argv }
+
     /// The command name, uppercased.
     package var name: String { keyword(at: 0) ?? "" }
 

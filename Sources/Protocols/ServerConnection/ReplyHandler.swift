@@ -23,9 +23,10 @@ final class ReplyHandler: ChannelInboundHandler {
     private var queue: ReplyQueue
     private var waiting: [PendingBatch] = []
     private var context: ChannelHandlerContext?
-    private var failure: ConnectionError.Kind?
+    private(set) var failure: ConnectionError.Kind?
     private var ready: EventLoopPromise<Void>?
     private var isReady = false
+    private var forwardsBytes = false
     /// Time to connect to this address, excluding name resolution and TLS.
     private(set) var connectMilliseconds = 0.0
 
@@ -62,6 +63,12 @@ final class ReplyHandler: ChannelInboundHandler {
         waiting.append(PendingBatch(batch: batch, timeout: timeout))
         queue.expect(batch.count)
         context.writeAndFlush(wrapOutboundOut(batch.bytes), promise: nil)
+    }
+
+    /// Passes all further bytes to the next handler, instead of parsing them.
+    func forwardBytes(silence: TimeAmount) throws {
+        forwardsBytes = true
+        try context?.pipeline.syncOperations.addHandler(IdleStateHandler(readTimeout: silence), position: .before(self))
     }
 
     var unsolicitedError: RESPServerError? { queue.unsolicited.lazy.compactMap(\.error).first }
@@ -144,11 +151,13 @@ final class ReplyHandler: ChannelInboundHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if case .handshakeCompleted = event as? TLSUserEvent { becomeReady() }
+        if event is IdleStateHandler.IdleStateEvent { fail(.replyTimedOut) }
         context.fireUserInboundEventTriggered(event)
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         guard failure == nil else { return }
+        if forwardsBytes { return context.fireChannelRead(data) }
         let buffer = unwrapInboundIn(data)
         let outcome = buffer.withUnsafeReadableBytes { queue.receive($0) }
         for replies in outcome.finished {

@@ -142,6 +142,27 @@ package final class ServerConnection: Sendable {
         return nil
     }
 
+    /// Sends a command whose reply is not RESP, such as PSYNC, and passes on the bytes until `receive` returns false.
+    ///
+    /// The socket is read only as fast as `receive` works. The connection is closed afterwards.
+    ///
+    /// - Parameter silence: how long the server may send nothing.
+    /// - Throws: `ConnectionError` if the connection ends earlier, and what `receive` throws.
+    package func stream(_ command: RESPCommand, silence: Duration, receive: (UnsafeRawBufferPointer) throws -> Bool)
+        async throws
+    {
+        let stream = try await channel.eventLoop.submit { [channel, handler] in
+            try handler.value.forwardBytes(silence: TimeAmount(silence))
+            return try NIOAsyncChannel<ByteBuffer, ByteBuffer>(wrappingChannelSynchronously: channel)
+        }.get()
+        try await stream.executeThenClose { inbound, outbound in
+            try await outbound.write(ByteBuffer(bytes: encode([command])))
+            for try await buffer in inbound where try !buffer.withUnsafeReadableBytes(receive) { return }
+            let kind = try await channel.eventLoop.submit { [handler] in handler.value.failure }.get()
+            throw ConnectionError(kind ?? .closedByPeer, address: address)
+        }
+    }
+
     /// Push messages (RESP3) that came since the last call, oldest first.
     package func drainPushes() async -> [RESPValue] {
         let taken = channel.eventLoop.submit { [handler] in handler.value.drainPushes() }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Examination
 import HostAccess
+import Localization
 import Nodes
 import Platform
 import RepairExecution
@@ -22,6 +23,8 @@ struct ExaminationRun {
     var comparer: DatasetComparer?
     /// Whether the examinations include the leases of drained nodes.
     var readsLeases = false
+    /// Set if the examinations include the sizes of the slots.
+    var census: SlotCensus?
 
     /// Makes the examinations include what a plan needs besides the findings.
     mutating func prepareForPlanning() {
@@ -63,6 +66,10 @@ struct ExaminationRun {
             var examination = try await scan(sources)
             examination.lost = lost
             examination.hasComparedDatasets = comparer != nil
+            if let census, !InterruptHandler.wasInterrupted {
+                if await census.isPending { Output.progress(Language.current.localized("measuring the slots")) }
+                examination.slotSizes = await census.sizes(in: examination, access: access)
+            }
             guard readsLeases else { return examination }
             let leases = await Leases(in: examination, access: access).asScanned()
             examination.leasedNodes = leases.leased

@@ -78,6 +78,7 @@ struct ApplyRun {
         if !isHandover { members.formUnion(state.changes.map(\.step.node)) }
         if let lost = scanner.lost { members.subtract(lost) }
         scanner.knownMembers = Set(members.compactMap(\.endpoint))
+        scanner.prepare(for: request)
 
         // The last step may have run a moment ago, so the next scan must give it time to take effect.
         scanner.memory.recordChange()

@@ -115,7 +115,7 @@ struct FixCommand: RepairCommand {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Restore the keys and functions from a backup. Can be repeated.", valueName: "backup"),
+        help: ArgumentHelp("Restore a backup or an RDB file. Can be repeated.", valueName: "backup"),
         completion: .file()
     )
     var restore: [String] = []

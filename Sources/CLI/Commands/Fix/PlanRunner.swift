@@ -97,7 +97,7 @@ struct PlanRunner {
     private func runRounds(of plan: RepairPlan, from examination: Examination, journal: Journal, record: RunRecord)
         async throws -> Bool
     {
-        let printEvent = eventPrinter(for: examination, after: try journal.stepCount)
+        let printEvent = eventPrinter(for: plan, in: examination, after: try journal.stepCount)
         let loop = RepairLoop(
             access: scanner.access,
             journal: journal,
@@ -120,23 +120,29 @@ struct PlanRunner {
     /// Returns a function that prints each event of the repair.
     ///
     /// - Parameter earlierSteps: how many steps the journal had before this plan, whose steps are shown from 1.
-    private func eventPrinter(for examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
+    private func eventPrinter(for plan: RepairPlan, in examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
         let labels = examination.diagnosis.labels
         let targetArguments = examination.arguments(of: "fix")
         let usesUnicode = printer.style.unicode
         let isVerbose = printer.flags.verbose
+        let migration = MigrationProgress(of: plan, sizes: examination.slotSizes)
+        let progressLine = ProgressLine()
         return { event in
             if case .progress(let number, let step, let message) = event {
-                Output.progress("  \(number - earlierSteps)  \(labels[step.node])   \(labels.applied(to: message))")
+                progressLine.show("  \(number - earlierSteps)  \(labels[step.node])   \(labels.applied(to: message))")
                 return
             }
+            progressLine.end()
+            var progress: String?
+            if case .done(_, let step, let elapsed, _) = event { progress = migration?.text(after: step, elapsed: elapsed) }
             let line = StepText.line(
                 event,
                 after: earlierSteps,
                 unicode: usesUnicode,
                 target: targetArguments,
                 labels: labels,
-                isVerbose: isVerbose
+                isVerbose: isVerbose,
+                progress: progress
             )
             Output.result(line)
         }

@@ -31,6 +31,8 @@ struct PlanText {
     /// The arguments with which `scan` examines the same targets.
     private let scanArguments: [String]
     private let rewritesUnreadFiles: Bool
+    /// What a rebalance does to each master; empty for other plans.
+    private let balance: String
 
     /// The rules are in the reader's language.
     init(_ plan: RepairPlan, of examination: Examination, style: TerminalStyle, for purpose: Purpose, rules: [Rule]) {
@@ -40,6 +42,8 @@ struct PlanText {
         rewritesUnreadFiles = examination.sample.commandLine.rewritesUnreadFiles
         diagnosis = examination.diagnosis
         selectionText = SelectionText(plan, for: examination.diagnosis, style: style)
+        let movesSlots = plan.steps.contains { $0.move?.kind == .slots }
+        balance = (movesSlots ? BalanceText(after: plan.steps, in: examination, style: style)?.text : nil) ?? ""
         var plan = plan
         // The final scan of a repair prints its own next step.
         if purpose == .snapshot || purpose == .apply && !plan.steps.isEmpty {
@@ -103,7 +107,7 @@ struct PlanText {
             text += block(group, repeatsNodes: group.nodes.count > 1 && group.nodes == previous?.nodes)
             previous = group
         }
-        return text + totals
+        return text + balance + totals
     }
 
     /// The errors, if there are no steps: with `--ssh`, this run may have found a root cause that no scan has shown.

@@ -80,8 +80,8 @@ struct RestoreRun {
     }
 
     /// Handles Ctrl-C while the backup loads, so that no temporary server is left running.
-    private func loadBackup(at path: String) async throws -> BackupFile {
-        let work = Task { try await BackupFile.load(from: path, executable: executable, access: access) }
+    private func loadBackup(at path: String) async throws -> RestoreSource {
+        let work = Task { try await RestoreSource.open(path, executable: executable, access: access) }
         let interrupt = InterruptHandler { work.cancel() }
         let result = await work.result
         interrupt.end()
@@ -89,17 +89,8 @@ struct RestoreRun {
         return try result.get()
     }
 
-    private func examine(_ named: [Endpoint], for file: BackupFile, at path: String) async throws -> Examination {
-        if file.origin == nil {
-            Output.error(
-                language.localized(
-                    """
-                    rcdoctor: \(path) may be truncated. This can't be checked, because backups from rcdoctor 1.0.0 \
-                    have no end marker.
-                    """
-                )
-            )
-        }
+    private func examine(_ named: [Endpoint], for file: RestoreSource, at path: String) async throws -> Examination {
+        for warning in file.warnings { Output.error("rcdoctor: \(warning)") }
         guard named.isEmpty else { return try await examining.rescan(named) }
         if let origin = try await BackupRestore.origin(of: file, scan: { try await examining.rescan($0) }) {
             return origin

@@ -46,13 +46,15 @@ enum StepText {
     ///   - earlierSteps: the number of steps that the journal had before this plan, whose steps are shown from 1.
     ///   - target: the command-line arguments that connect to this cluster.
     ///   - isVerbose: whether a completed step shows its duration and its first check.
+    ///   - progress: how far the plan has come after a completed step.
     static func line(
         _ event: RepairExecutor.Event,
         after earlierSteps: Int = 0,
         unicode: Bool,
         target: [String] = [],
         labels: NodeLabels = NodeLabels(),
-        isVerbose: Bool = false
+        isVerbose: Bool = false,
+        progress: String? = nil
     ) -> String {
         func head(_ number: Int, mark: String, step: RepairStep) -> String {
             let shown = number - earlierSteps
@@ -60,7 +62,7 @@ enum StepText {
         }
         switch event {
         case .done(let number, let step, let elapsed, let checks):
-            var text = head(number, mark: unicode ? "✓" : "ok", step: step)
+            var text = head(number, mark: unicode ? "✓" : "ok", step: step) + (progress.map { "   \($0)" } ?? "")
             guard isVerbose else { return text + "\n" }
             text += "   \(Int(elapsed.milliseconds)) ms\n"
             for check in checks.prefix(1) { text += detail(labels.applied(to: "\(check)")) }

@@ -39,6 +39,7 @@ extension Maintenance {
                 return style.localized("There is no lease on \(style.language.names(selection.names)).\n")
             }
             return isDryRun ? style.localized("To end the lease, add --apply.\n") : ""
+        case .rebalance(let request): return request.result(in: examination, style: style, hasChanged: hasChanged)
         case .undo(let request): return request.result(in: examination, style: style)
         case .drain, .drainForUpgrade, .spread, .failover, .failback:
             let unread = hasChanged ? [] : serversWithUnreadRoles(in: examination)

@@ -19,6 +19,9 @@ protocol MaintenanceCommand: RepairCommand {
     /// Throws a usage error for operands that are wrong for any cluster.
     func validate(operands: [String]) throws
 
+    /// Makes the scans collect what only this command needs.
+    func prepare(_ scanner: inout ExaminationRun)
+
     /// The requested change; there is one operand for each of `operandNames`.
     func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance
 }
@@ -40,6 +43,8 @@ extension MaintenanceCommand {
 
     func validate(operands: [String]) {}
 
+    func prepare(_ scanner: inout ExaminationRun) {}
+
     func run() async throws {
         let (targets, operands) = try splitArguments()
         try validate(operands: operands)
@@ -49,6 +54,7 @@ extension MaintenanceCommand {
         scanner.prepareForPlanning()
         let seeds = scanner.seeds(of: cluster)
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
+        prepare(&scanner)
         var poll = Poll(limit: options.wait)
         while true {
             var run = ApplyRun(examining: scanner, flags: flags, confirmation: options.confirmation)

@@ -3,7 +3,10 @@
 /// Source: `createDumpPayload` in `cluster.c`; `listpack.c` and `intset.c`.
 package enum DumpPayload {
     /// The payload for a value from an RDB file of this version.
-    package static func make(type: UInt8, value: some Sequence<UInt8>, version: Int) -> [UInt8] {
+    ///
+    /// It gets the oldest version that has its type, so that older servers and the other flavour accept it.
+    package static func make(type: UInt8, value: some Sequence<UInt8>, version fileVersion: Int) -> [UInt8] {
+        let version = min(fileVersion, firstVersions.first { type <= $0.lastType }?.version ?? .max)
         var payload = [type]
         payload += value
         payload += withUnsafeBytes(of: UInt16(truncatingIfNeeded: version).littleEndian, Array.init)
@@ -11,6 +14,14 @@ package enum DumpPayload {
         payload += withUnsafeBytes(of: checksum.littleEndian, Array.init)
         return payload
     }
+
+    /// The RDB version of a payload.
+    package static func version(of payload: [UInt8]) -> Int {
+        payload.suffix(10).prefix(2).reversed().reduce(0) { $0 << 8 | Int($1) }
+    }
+
+    /// The types that Redis and Valkey share, by the RDB version from which all supported servers know them.
+    private static let firstVersions: [(lastType: UInt8, version: Int)] = [(15, 9), (19, 10), (21, 11)]
 
     /// Whether two payloads hold the same value.
     ///
@@ -147,8 +158,8 @@ package enum DumpPayload {
     }
 
     private static func isValkey(_ payload: [UInt8]) -> Bool {
-        let firstValkeyVersion: UInt8 = 80
-        return payload.suffix(10).first.map { $0 >= firstValkeyVersion } ?? false
+        let firstValkeyVersion = 80
+        return version(of: payload) >= firstValkeyVersion
     }
 
     private static func hashWithTTLs(_ input: inout RDBInput, hasEarliestTime: Bool, isValkey: Bool) throws(RDBError)

@@ -117,12 +117,13 @@ struct DatasetReader {
         defer { file.remove() }
         var keys = KeyFingerprints()
         let keysPerUpdate = 1000
-        let libraries = try file.readKeys { key in
+        let reader = try RDBKeyReader(path: file.path)
+        while let key = try reader.next() {
             try keys.add(key)
-            guard keys.count.isMultiple(of: keysPerUpdate) else { return }
+            guard keys.count.isMultiple(of: keysPerUpdate) else { continue }
             progress(Language.current.localized("reading \(node): \(keys.count, "key")"))
         }
-        keys.add(libraries: libraries)
+        keys.add(libraries: reader.libraries)
         return keys
     }
 }

@@ -63,8 +63,6 @@ package struct BackupFile: Sendable {
     let path: String
     /// Nil for a backup from version 1.0.0, which also has no end marker.
     package private(set) var origin: Origin?
-    /// The directory of a temporary file, which is removed with the last copy of this value.
-    var scratchDirectory: ScratchDirectory?
     /// The code of each function library.
     private(set) var libraries: [[UInt8]] = []
 
@@ -114,7 +112,8 @@ package struct BackupFile: Sendable {
             }
             self.file = file
             corruptionError = JournalError(
-                "\(path) is not a complete backup from rcdoctor fix. If you copied the file here, copy it again."
+                "\(path) is neither an RDB file nor a complete backup from rcdoctor fix. If it is compressed, unpack "
+                    + "it. If you copied the file here, copy it again."
             )
         }
 
@@ -134,18 +133,6 @@ package struct BackupFile: Sendable {
                 }
             }
             return nil
-        }
-
-        /// The next keys, up to 200 or a megabyte; empty at the end.
-        mutating func nextKeys() throws -> [Key] {
-            var keys = [Key]()
-            var bytes = 0
-            while keys.count < 200, bytes < batchBytes, let entry = try next() {
-                guard case .key(let key) = entry else { continue }
-                keys.append(key)
-                bytes += key.payload.count
-            }
-            return keys
         }
 
         private mutating func nextCommand() throws -> [[UInt8]]? {

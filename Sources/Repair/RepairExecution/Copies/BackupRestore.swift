@@ -64,13 +64,13 @@ package struct BackupRestore: Sendable {
     private let connections: RepairConnections
     private let masters: [NodeName: SlotSet]
     private let cluster: ClusterIdentity
-    private let file: BackupFile
+    private let file: RestoreSource
     private let conflict: Conflict
     private let slots: SlotSet?
 
     /// - Parameter slots: limits the restore to the keys of these slots, without functions.
     package init(
-        _ file: BackupFile,
+        _ file: RestoreSource,
         conflict: Conflict,
         slots: SlotSet?,
         access: ClusterAccess,
@@ -85,11 +85,10 @@ package struct BackupRestore: Sendable {
     }
 
     private static func masters(in examination: Examination) -> [NodeName: SlotSet] {
-        let single = examination.servers.filter { $0.nodes == nil && $0.info?.role == .master }
-        let masters =
-            examination.masters.map { ($0.name, $0.nodes?.myself?.slots ?? SlotSet()) }
-            + (single.count == 1 ? single : []).map { ($0.name, .all) }
-        return Dictionary(masters) { first, _ in first }
+        let masters = examination.servers.filter { $0.nodes?.myself?.isMaster ?? ($0.info?.role == .master) }
+        // Outside a cluster, several masters leave open where the keys belong.
+        if masters.count > 1, masters.contains(where: { $0.nodes == nil }) { return [:] }
+        return Dictionary(masters.map { ($0.name, $0.servedSlots) }) { first, _ in first }
     }
 
     /// Compares each key and library of the backup with the masters, without changing anything.
@@ -98,6 +97,7 @@ package struct BackupRestore: Sendable {
     package func compare() async throws -> Tally {
         var tally = Tally()
         tally.expired = try await forEachBatch { batch in
+            for key in batch.values { try requireReadable(key) }
             var states = try await states(of: batch)
             if case .prefixed = conflict {
                 for (number, var state) in try await self.states(
@@ -158,7 +158,7 @@ package struct BackupRestore: Sendable {
         }
         var entry = journal.entry(.begin)
         entry.step = 1
-        entry.run = "RESTORE the keys of \(file.path)"
+        entry.run = "RESTORE the keys of \(file.location)"
         try journal.append(entry)
         let outcome = try await write(planned)
         entry.event = .done
@@ -193,10 +193,10 @@ package struct BackupRestore: Sendable {
     }
 
     /// Examines the nodes that a backup came from; nil if they are unknown, or if others have their addresses now.
-    package static func origin(of file: BackupFile, scan: ([Endpoint]) async throws -> Examination) async rethrows
+    package static func origin(of file: RestoreSource, scan: ([Endpoint]) async throws -> Examination) async rethrows
         -> Examination?
     {
-        guard let cluster = file.origin?.cluster, !cluster.targets.isEmpty else { return nil }
+        guard let cluster = file.origin, !cluster.targets.isEmpty else { return nil }
         let examination = try await scan(cluster.targets.compactMap { Endpoint($0) })
         return cluster.isReplaced(in: examination) ? nil : examination
     }
@@ -217,7 +217,7 @@ package struct BackupRestore: Sendable {
     private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
         var count = 0
         var expired = 0
-        var reader = try BackupFile.Reader(path: file.path)
+        var reader = try RestoreSource.Reader(file)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
             if Task.isCancelled {
                 throw RepairError.backup(.restoreInterrupted)
@@ -244,6 +244,14 @@ package struct BackupRestore: Sendable {
             throw RepairError.backup(.slotsWithoutOwner)
         }
         return Place(node: owner.key, database: key.database)
+    }
+
+    /// Throws if the key's master is known to reject its payload, which RESTORE would show only after other writes.
+    private func requireReadable(_ key: BackupFile.Key) throws {
+        let node = try place(of: key).node
+        let version = DumpPayload.version(of: key.payload)
+        guard connections.versions[node]?.reads(rdb: version) == false else { return }
+        throw RepairError.backup(.newerFormat(node, rdbVersion: version))
     }
 
     /// Throws for any error but BUSYKEY, also within a transaction.

@@ -54,7 +54,7 @@ package struct BackupReview: Sendable {
         -> BackupRestore.Tally?
     {
         guard backup.keys != nil || backup.slots != nil,
-            let file = try? await BackupFile.load(from: backup.location, executable: nil, access: access)
+            let file = try? await RestoreSource.open(backup.location, executable: nil, access: access)
         else { return nil }
         let restore = BackupRestore(
             file,

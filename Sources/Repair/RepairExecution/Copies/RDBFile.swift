@@ -1,6 +1,5 @@
 import Foundation
 import HostAccess
-import Keyspace
 import Platform
 
 /// A temporary local copy of a dataset on the host of a node, as an RDB file.
@@ -9,7 +8,7 @@ struct RDBFile {
     private static let idleTimeout: Duration = .seconds(600)
 
     let directory: ScratchDirectory
-    private var path: String { directory.path + "/dump.rdb" }
+    var path: String { directory.path + "/dump.rdb" }
 
     /// - Parameters:
     ///   - opening: a command that opens an RDB file for `ShellCommand.readRDB`.
@@ -36,28 +35,6 @@ struct RDBFile {
                 progress(Int(try file.offset()))
             }
         }
-    }
-
-    /// Reads the keys with one of them in memory at a time, and returns the code of the function libraries.
-    ///
-    /// - Throws: `RDBError`, and what `receive` throws.
-    func readKeys(_ receive: (BackupFile.Key) throws -> Void) throws -> [[UInt8]] {
-        let stream = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
-        let values = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
-        var reader = try RDBReader { read(stream.fileDescriptor, $0.baseAddress, $0.count) }
-        reader.isForRestore = true
-        while let record = try reader.next() {
-            try Task.checkCancellation()
-            try values.seek(toOffset: UInt64(reader.value.range.lowerBound))
-            let payload = DumpPayload.make(
-                type: reader.value.type,
-                value: try values.read(upToCount: reader.value.range.count) ?? Data(),
-                version: reader.header.version
-            )
-            let expiry = record.expiry.map { max($0, 1) } ?? 0
-            try receive(BackupFile.Key(database: record.database, name: reader.name, expiry: expiry, payload: payload))
-        }
-        return reader.libraries
     }
 
     func remove() { unlink(path) }

@@ -20,6 +20,9 @@ package enum BackupError: Error {
     case dataFilesNotFound
     case failed(NodeName, cause: RepairError)
     case syncedMeanwhile(NodeName)
+    case syncRefused(NodeName, reply: String)
+    case masterReplaced(NodeName)
+    case newerFormat(NodeName, rdbVersion: Int)
 }
 
 extension BackupError: CustomStringConvertible {
@@ -57,6 +60,13 @@ extension BackupError: CustomStringConvertible {
             "the backup of \(node) failed: \(cause)"
         case .syncedMeanwhile(let node):
             "\(node) has synced during the backup, which may be incomplete"
+        case .syncRefused(let node, let reply):
+            "\(node) refused the full sync (\(reply)). The user needs the permissions +psync and +replconf"
+        case .masterReplaced(let node):
+            "\(node) has stopped, restarted or become a replica meanwhile"
+        case .newerFormat(let node, let rdbVersion):
+            "some values are encoded for RDB version \(rdbVersion), which \(node) can't read. Restore them to a "
+                + "server of the version that wrote them. Nothing was changed"
         }
     }
 }

@@ -281,6 +281,21 @@ actor RepairConnections {
         return connection
     }
 
+    /// Lends an authenticated connection that no lane shares, and closes it afterwards.
+    nonisolated func withOwnConnection(to node: NodeName, do work: (ServerConnection) async throws -> Void) async throws {
+        guard let endpoint = endpoints[node] else { throw RepairError.node(.notAnAddress(node)) }
+        let deadline = clock.now + Self.defaultTimeout
+        let connection = try await access.connect(to: endpoint, deadline: deadline)
+        do {
+            try await authenticate(connection, at: node, until: deadline)
+            try await work(connection)
+        } catch {
+            await connection.close()
+            throw error is ConnectionError ? Self.repairError(for: error, on: node) : error
+        }
+        await connection.close()
+    }
+
     /// Tries each possible password, and records the one that works; sends nothing if none is known.
     ///
     /// - Throws: if the node rejects all passwords.

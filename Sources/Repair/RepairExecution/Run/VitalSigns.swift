@@ -185,6 +185,14 @@ extension RepairStep {
     var expectedRegressions: Set<VitalSigns.Sign> {
         // An undo brings the fault back, possibly several steps after its cause.
         if origin == .request(.undo) { return [.links, .slots, .members] }
+        if origin == .request(.rebalance) {
+            switch action {
+            case .reset: return [.links, .slots, .members]
+            // The replicas of a shard that loses its last slot sync from another master.
+            case .move where undo == nil, .replicate: return [.links]
+            default: break
+            }
+        }
         // The first takeover gives the survivors the majority that marks the other lost masters as failed.
         return origin == .request(.replaceLostNodes) || ordering.isPartOfRecovery
             ? regressionsOfAction.union([.slots]) : regressionsOfAction

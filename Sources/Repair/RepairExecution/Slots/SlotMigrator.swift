@@ -189,16 +189,22 @@ struct SlotMigrator {
 
     private func handOver(_ slots: [Int]) async -> Result<Void, RepairError> {
         do throws(RepairError) {
-            return .success(try await transferOwnership(of: slots))
+            return .success(try await transferOwnership(of: slots, areImporting: true))
         } catch {
             return .failure(error)
         }
     }
 
     /// Assigns the slots on the target, then the source, then all other masters; this order avoids redirect loops.
-    private func transferOwnership(of slots: [Int]) async throws(RepairError) {
+    ///
+    /// - Parameter areImporting: whether all slots have just been opened on the target.
+    private func transferOwnership(of slots: [Int], areImporting: Bool = false) async throws(RepairError) {
         try await requireEmpty(slots)
-        try await setSlots(slots, node: target, state: "NODE", id: move.target.id, lane: .handOver)
+        // Before 8.0, Redis sends a packet to every node for each importing slot that it takes. So most slots are closed
+        // in the same pipeline. The first slot raises the config epoch, and the packet for the last announces them all.
+        let isQuiet = areImporting && connections.versions[target].map { $0.flavour == .redis && $0.major < 8 } == true
+        let closed = isQuiet ? Set(slots.dropFirst().dropLast()) : []
+        try await setSlots(slots, node: target, state: "NODE", id: move.target.id, lane: .handOver, closing: closed)
         // A master that gave its last slot away may have become a replica, and learns the rest from its master.
         try await setSlots(
             slots,
@@ -231,13 +237,19 @@ struct SlotMigrator {
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,
+        closing closed: Set<Int> = [],
         ignoringError: RESPServerError.Kind? = nil
     ) async throws(RepairError) {
         if slots.isEmpty { return }
         let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
-        let commands = slots.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + arguments) }
+        var changes: [(slot: Int, arguments: [RESPCommand.Argument])] = []
+        for slot in slots {
+            if closed.contains(slot) { changes.append((slot, ["STABLE"])) }
+            changes.append((slot, arguments))
+        }
+        let commands = changes.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + $1) }
         let replies = try await connections.setSlots(commands, on: node, lane: lane)
-        for (slot, reply) in zip(slots, replies) {
+        for ((slot, _), reply) in zip(changes, replies) {
             guard let error = reply.error else { continue }
             if error.kind == ignoringError { continue }
             throw .node(.rejected(node, command: "CLUSTER SETSLOT \(slot) \(state)", reply: error))

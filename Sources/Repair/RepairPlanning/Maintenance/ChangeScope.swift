@@ -16,13 +16,12 @@ struct ChangeScope {
     init(_ examination: Examination) throws(PlanningError) {
         let all = examination.copies.sentinels
         let seeds = Set(examination.servers.filter(\.isSeed).map(\.name))
-        let groups = all.filter { seeds.isEmpty || !seeds.isDisjoint(with: $0.members) }
-        if seeds.isEmpty, Set(groups.map(\.group)).count > 1 {
-            let masters = Set(groups.map(\.master)).sorted()
+        if seeds.isEmpty, Set(all.map(\.group)).count > 1 {
+            let masters = Set(all.map(\.master)).sorted()
             throw PlanningError(ScopeObstacle.severalGroups(masters: masters))
         }
-        let own = Set((seeds + groups.map(\.master)).flatMap { examination.copies.shard(of: $0).map(\.node) })
-        let foreign = Set(all.flatMap { examination.copies.shard(of: $0.master).map(\.node) }).subtracting(own)
+        let own = Self.serversOfTargets(in: examination)
+        let foreign = Self.serversOfOtherGroups(in: examination)
         let isCluster = !examination.isOutsideCluster
         servers = examination.servers.filter { isCluster || own.contains($0.name) }
         sentinels = all.filter { own.contains($0.master) }
@@ -40,6 +39,19 @@ struct ChangeScope {
             throw PlanningError(ServiceObstacle.noMaster)
         }
         if !isCluster { try requireNoUnlistedReplica(in: examination) }
+    }
+
+    /// The servers of the Sentinel groups to which no target belongs; empty if the targets are Sentinels.
+    static func serversOfOtherGroups(in examination: Examination) -> Set<NodeName> {
+        let copies = examination.copies
+        return Set(copies.sentinels.flatMap { copies.shard(of: $0.master).map(\.node) })
+            .subtracting(serversOfTargets(in: examination))
+    }
+
+    private static func serversOfTargets(in examination: Examination) -> Set<NodeName> {
+        let seeds = Set(examination.servers.filter(\.isSeed).map(\.name))
+        let groups = examination.copies.sentinels.filter { seeds.isEmpty || !seeds.isDisjoint(with: $0.members) }
+        return Set((seeds + groups.map(\.master)).flatMap { examination.copies.shard(of: $0).map(\.node) })
     }
 
     /// The change may let a rejected replica sync, and the gate can't protect a dataset that it has not seen.

@@ -23,6 +23,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case password(PasswordRequest)
     /// Changes and persists a setting on all servers.
     case set(SettingRequest)
+    /// Adds and removes nodes, and moves slots.
+    case rebalance(RebalanceRequest)
     /// Undoes a repair, or a change of a setting or a password.
     case undo(UndoRequest)
 
@@ -30,7 +32,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isHandover: Bool {
         switch self {
         case .drain, .drainForUpgrade, .spread, .failover, .failback: true
-        case .release, .password, .set, .undo: false
+        case .release, .password, .set, .rebalance, .undo: false
         }
     }
 
@@ -38,7 +40,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isUndo: Bool {
         switch self {
         case .failback, .undo: true
-        case .drain, .drainForUpgrade, .release, .spread, .failover, .password, .set: false
+        case .drain, .drainForUpgrade, .release, .spread, .failover, .password, .set, .rebalance: false
         }
     }
 
@@ -67,6 +69,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .failover, .failback: "failover"
         case .password: "password"
         case .set: "set"
+        case .rebalance: "rebalance"
         case .undo: "fix"
         }
     }
@@ -92,6 +95,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
         case .set(let request): request.arguments
+        case .rebalance(let request): request.arguments
         case .undo: ["--undo"]
         }
     }
@@ -99,7 +103,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// Plans the complete change; the plan is empty if everything is already as requested.
     ///
     /// - Throws: if the change is not safe now; the description has one obstacle on each line.
-    package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
+    package func plan(in examination: Examination, towards goal: RepairGoal = RepairGoal()) throws(PlanningError) -> RepairPlan {
         var examination = examination
         examination.leasedNodes.subtract(namedNodes ?? [])
         let plan: RepairPlan
@@ -108,6 +112,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .drain, .drainForUpgrade, .spread, .failover, .failback: plan = try handovers(in: examination)
         case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
         case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
+        case .rebalance(let request):
+            plan = RepairPlan(maintenance: self, steps: try RebalancePlanner(request, goal: goal, in: examination).steps())
         case .undo(let request): return try UndoPlanner.plan(request, in: examination)
         }
         let review = PlanReview(of: plan, in: examination)

@@ -50,7 +50,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         nodes = selected.sorted()
     }
 
-    init(nodes: [NodeName]) {
+    package init(nodes: [NodeName]) {
         names = nodes.map(\.text)
         self.nodes = nodes
     }

@@ -2,6 +2,7 @@ package import ClusterModel
 package import Derivations
 import Examination
 import Facts
+import Nodes
 import Samples
 
 /// The address of a server as another server, the receiver, must be given it.
@@ -91,6 +92,10 @@ extension Examination {
     func knownAddress(of node: NodeSample, for receiver: NodeName, purpose: PeerAddress.Purpose) -> Endpoint {
         if purpose != .replication, let hidden = hiddenAddress(of: node) { return hidden }
         var candidates = node.internalEndpoints
+        // CLUSTER MEET takes no hostname, and a node that has never met another does not list its own address.
+        if purpose != .replication, node.isLoneNode, let local = node.localAddress {
+            candidates = candidates.map { $0.hostIsAddress ? $0 : Endpoint(host: local.host, port: $0.port) }
+        }
         switch purpose {
         case .membership:
             if let used = addressUsedByMembers(of: node) { candidates.insert(used, at: 0) }

@@ -7,6 +7,7 @@ package enum StepOrigin: Sendable, Hashable {
         case spread = "--spread"
         case failover
         case set
+        case rebalance
         case setPassword = "--new-password-file"
         case retirePassword = "--retire"
         /// The step finishes what an interrupted run has begun.

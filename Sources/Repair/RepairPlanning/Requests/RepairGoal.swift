@@ -127,16 +127,36 @@ package struct RepairGoal: Sendable, Hashable {
 
     // MARK: - Other states
 
-    /// The slot migrations that were cut short, while their slots are still with their two masters.
+    /// The slots that the earlier runs were to move to each master, in the order of their plans.
+    var slotDestinations: [(master: NodeID, slots: SlotSet)] {
+        var destinations: [(master: NodeID, slots: SlotSet)] = []
+        for move in recorded.compactMap(\.step.move) where move.kind == .slots {
+            destinations = destinations.map { ($0.master, $0.slots.subtracting(move.slots)) }
+            if let index = destinations.firstIndex(where: { $0.master == move.target.id }) {
+                destinations[index].slots.formUnion(move.slots)
+            } else {
+                destinations.append((move.target.id, move.slots))
+            }
+        }
+        return destinations
+    }
+
+    /// The slot migrations of the repairs that were cut short, while their slots are still with their two masters.
+    ///
+    /// The finding of a rebalance disappears before its last migration.
     private func migrations(in examination: Examination) -> [RepairStep] {
-        unfinished.filter(\.mayHaveRun).map(\.step).compactMap { step in
+        let begun = Set(recorded.filter { $0.mayHaveRun && $0.step.move != nil }.flatMap(\.step.findings))
+        return unfinished.map(\.step).filter { !begun.isDisjoint(with: $0.findings) }.compactMap { step in
             guard let move = step.move, move.kind == .slots,
                 let source = examination.member(move.source.node)?.nodes?.myself,
                 let target = examination.member(move.target.node)?.nodes?.myself,
                 move.slots.subtracting(source.slots.union(target.slots)).isEmpty
             else { return nil }
             let hasOpenSlot = (source.openSlots + target.openSlots).contains { move.slots.contains($0.slot) }
-            return hasOpenSlot || !source.slots.intersection(move.slots).isEmpty ? goalStep(like: step) : nil
+            guard hasOpenSlot || !source.slots.intersection(move.slots).isEmpty else { return nil }
+            var migration = goalStep(like: step)
+            migration.verification.checks = step.verification.checks.filter { examination.member($0.node) != nil }
+            return migration
         }
     }
 
@@ -156,7 +176,7 @@ package struct RepairGoal: Sendable, Hashable {
     }
 
     /// The settings that still have a value which the repair needed only for a while.
-    private func restoredSettings(in examination: Examination) -> [RepairStep] {
+    func restoredSettings(in examination: Examination) -> [RepairStep] {
         unfinished.map(\.step).compactMap { step in
             guard let name = step.setting, let running = examination.member(step.node)?.config?[name]?.text else {
                 return nil

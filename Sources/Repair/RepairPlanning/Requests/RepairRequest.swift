@@ -39,7 +39,7 @@ package struct RepairRequest: Sendable, Hashable {
         if maintenance?.isHandover == true, let rivals = goal.twoMasters(in: examination) {
             throw PlanningError(rivals)
         }
-        var plan = if let maintenance { try maintenance.plan(in: examination) } else { try repairs(in: examination) }
+        var plan = if let maintenance { try maintenance.plan(in: examination, towards: goal) } else { try repairs(in: examination) }
         if maintenance == nil || maintenance?.isHandover == true { goal.complete(&plan, in: examination) }
         if !released.isEmpty, !plan.steps.isEmpty {
             let language = examination.language
@@ -107,6 +107,7 @@ package struct RepairRequest: Sendable, Hashable {
         case (.password(let request), .password(let other)):
             return request.user == other.user && request.retires == other.retires
                 && request.newPasswordFile == other.newPasswordFile
+        case (.rebalance(let request), .rebalance(let other)): return request.arguments == other.arguments
         case (let change?, let other?) where change.namedNodes != nil:
             return change.subcommand == other.subcommand && change.namedNodes == other.namedNodes
         default: return maintenance == earlier.maintenance
@@ -119,6 +120,8 @@ package struct RepairRequest: Sendable, Hashable {
         case (nil, nil): lost != nil || selection?.rule == earlier.selection?.rule
         case (.set(let request), .set(let other)): request.setting == other.setting
         case (.password(let request), .password(let other)): request.user == other.user
+        case (.rebalance, .rebalance): true
+        case (.rebalance, nil): !earlier.goal.slotDestinations.isEmpty
         case (let change?, nil): change.isHandover && earlier.goal.master != nil
         case (let change?, let other?): change.isHandover && other.isHandover
         case (nil, _?): false

@@ -45,7 +45,8 @@ struct FixPlanning {
 
     func examineNodes() async throws -> Scan {
         let cluster = try ClusterOptions(command.targets, flags: command)
-        let run = try await ApplyRun(command, cluster: cluster, book: book)
+        var run = try await ApplyRun(command, cluster: cluster, book: book)
+        run.scanner.prepare(for: RepairRequest(selection: selection))
         let seeds = try cluster.hasTarget ? run.scanner.seeds(of: cluster) : FixSubject.lastSeeds(for: command)
         return Scan(applying: run, seeds: seeds, examination: try await run.scanner.examine(seeds))
     }

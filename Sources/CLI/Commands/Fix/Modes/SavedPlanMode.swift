@@ -17,6 +17,7 @@ struct SavedPlanMode: FixMode {
         let cluster = try ClusterOptions(command.targets, flags: command)
         let saved = try read(for: cluster)
         var run = try await ApplyRun(command, cluster: cluster, book: book)
+        run.scanner.prepare(for: saved.plan.request)
         let examination = try await run.scanner.examine(saved.targets.compactMap { Endpoint($0) })
         let request = run.begin(saved.plan.request, in: examination, isDryRun: !command.apply)
         let fresh = try RepairSession.refusing { try request.plan(in: examination) }

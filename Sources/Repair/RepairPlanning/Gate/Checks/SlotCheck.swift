@@ -1,6 +1,7 @@
 import ClusterModel
 import Derivations
 import Localization
+import Samples
 
 /// Checks that no keys are deleted, hidden or brought back when slots or members change.
 struct SlotCheck: SafetyCheck {
@@ -70,12 +71,13 @@ struct SlotCheck: SafetyCheck {
         if move.kind == .keys, to.knows(move.source.id), !from.knows(move.target.id) {
             verdict.refuse(.slots(.differentClusters(source: source, target: target)))
         }
-        let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
+        let keys = from.keys(in: move.slots) ?? state.slotSizes?.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots {
             verdict.refuse(LinkCheck(state: state).formatIncompatibility(from: source, at: target))
         }
         guard keys > 0 else { return }
-        verdict.refuse(to.memoryShortage(for: keys.times(from.bytesPerKey), name: target).map(GateRefusal.memory))
+        let bytes = keys.times(from.bytesPerKey(in: move.slots, measured: state.slotSizes))
+        verdict.refuse(to.memoryShortage(for: bytes, name: target).map(GateRefusal.memory))
         if !to.showsLimit {
             verdict.markDestructive(
                 because: language.localized("The maxmemory of \(target) is unknown, so the migration may evict keys.")

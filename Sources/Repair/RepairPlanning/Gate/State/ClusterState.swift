@@ -23,6 +23,8 @@ package struct ClusterState: Sendable {
     var language = Language.english
     /// See `Diagnosis.blockers`.
     var blockers: [Finding] = []
+    /// See `Examination.slotSizes`.
+    private(set) var slotSizes: SlotSizes?
     private(set) var minority: Minority?
     /// The servers that are known to run as masters.
     private(set) var runningMasters: Set<NodeName>
@@ -41,6 +43,7 @@ package struct ClusterState: Sendable {
         self.init(copies: examination.copies, examination: examination)
         language = examination.language
         blockers = examination.diagnosis.blockers
+        slotSizes = examination.slotSizes
         for node in examination.sample.nodes { nodes[node.name] = ServerState(node) ?? nodes[node.name] }
         for count in examination.sample.slotKeys { nodes[count.node]?.counts[count.slot] = count.keys }
         for census in examination.sample.censuses { nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }

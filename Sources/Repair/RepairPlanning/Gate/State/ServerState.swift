@@ -188,7 +188,13 @@ package struct ServerState: Sendable {
             .plus(mayHideKeys(in: some) ? hiddenKeys : 0)
     }
 
-    var bytesPerKey: Int { dataset / max(1, keys) }
+    /// The average size of a key in these slots.
+    func bytesPerKey(in some: SlotSet, measured sizes: SlotSizes?) -> Int {
+        guard let sizes, case let measuredKeys = sizes.keys(in: some), measuredKeys > 0 else {
+            return dataset / max(1, keys)
+        }
+        return sizes.bytes(in: some) / measuredKeys
+    }
 
     // MARK: - Memory
 

@@ -25,7 +25,7 @@ struct ClusterLayout {
             let last = index == masterCount - 1 ? HashSlot.count - 1 : Int((Double(index + 1) * share).rounded()) - 1
             return Shard(master: master, slots: first...last)
         }
-        replicas = Self.assign(Array(order.dropFirst(masterCount)), to: masters)
+        replicas = Self.assign(Array(order.dropFirst(masterCount)), to: masters.sorted(), host: \.host) { _ in 0 }
     }
 
     /// Half of the nodes, or fewer if one host would then have half of the masters, whose loss prevents any failover.
@@ -52,31 +52,25 @@ struct ClusterLayout {
     }
 
     /// Each replica goes to the master with the fewest replicas, on another host if possible.
-    private static func assign(_ replicas: [Endpoint], to masters: [Endpoint]) -> [(Endpoint, Endpoint)] {
-        var counts = Dictionary(masters.map { ($0, 0) }) { first, _ in first }
-        return replicas.compactMap { replica in
-            let best = masters.min { left, right in
-                (counts[left] ?? 0, left.host == replica.host ? 1 : 0, left)
-                    < (counts[right] ?? 0, right.host == replica.host ? 1 : 0, right)
-            }
-            guard let best else { return nil }
-            counts[best, default: 0] += 1
-            return (replica, best)
+    ///
+    /// - Parameter coverage: how well a master is replicated already; each further replica adds 2.
+    static func assign<Node>(_ replicas: [Node], to masters: [Node], host: (Node) -> String, coverage: (Node) -> Int)
+        -> [(replica: Node, master: Node)]
+    {
+        var coverages = masters.map(coverage)
+        var pairs: [(replica: Node, master: Node)] = []
+        for replica in replicas {
+            func rank(_ index: Int) -> (Int, Int) { (coverages[index], host(masters[index]) == host(replica) ? 1 : 0) }
+            guard let best = masters.indices.min(by: { rank($0) < rank($1) }) else { continue }
+            coverages[best] += 2
+            pairs.append((replica, masters[best]))
         }
-        .separated()
-    }
-}
-
-extension [(Endpoint, Endpoint)] {
-    /// Swaps masters between pairs until no replica shares its master's host, as far as possible.
-    fileprivate func separated() -> Self {
-        var pairs = self
-        for index in pairs.indices where pairs[index].0.host == pairs[index].1.host {
-            let partner = pairs.indices.first { other in
-                pairs[other].0.host != pairs[index].1.host && pairs[index].0.host != pairs[other].1.host
-            }
-            guard let partner else { continue }
-            (pairs[index].1, pairs[partner].1) = (pairs[partner].1, pairs[index].1)
+        // Pairs swap their masters until no replica shares its master's host, as far as possible.
+        for index in pairs.indices where host(pairs[index].replica) == host(pairs[index].master) {
+            let shared = host(pairs[index].master)
+            guard let partner = pairs.firstIndex(where: { host($0.replica) != shared && host($0.master) != shared })
+            else { continue }
+            (pairs[index].master, pairs[partner].master) = (pairs[partner].master, pairs[index].master)
         }
         return pairs
     }

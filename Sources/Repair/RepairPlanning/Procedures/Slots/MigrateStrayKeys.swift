@@ -42,7 +42,7 @@ struct MigrateStrayKeys: Procedure {
                 move: move
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
-            if shared.count <= RebalanceSlots.stepSize {
+            if shared.count <= RebalanceSteps.slotsPerStep {
                 step.verification.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))
             }
             result.steps.append(step)

@@ -1,0 +1,91 @@
+import ClusterModel
+import Foundation
+import Keyspace
+import Platform
+import RESP
+import Replication
+import ServerConnection
+
+/// Fetches the RDB file of a server with a full sync, without becoming its replica.
+struct SnapshotDownload {
+    /// A waiting server sends a newline each second. This is the default of `repl-timeout`.
+    private static let silenceLimit: Duration = .seconds(60)
+
+    private let path: String
+    private let file: FileHandle
+    private var decoder = ReplicationDecoder()
+    private var isReceivingFile = false
+    private var isComplete = false
+    /// The replication ID and offset of the dataset, and when the server announced them after its fork.
+    private(set) var position: (id: String, offset: Int, time: Date)?
+    private(set) var bytes = 0
+
+    init(to path: String) throws {
+        self.path = path
+        file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
+    }
+
+    /// - Parameter progress: called with the number of bytes that have arrived.
+    mutating func run(from node: NodeName, over connection: ServerConnection, progress: (Int) -> Void) async throws {
+        // Without rdb-only, the server would buffer all later writes for this connection.
+        let options = RESPCommand("REPLCONF", "capa", "eof", "rdb-only", "1")
+        let deadline = connection.clock.now + RepairConnections.defaultTimeout
+        if let error = try await connection.send([options], deadline: deadline, permission: .repair).first?.error {
+            throw BackupError.syncRefused(node, reply: error.description)
+        }
+        try await connection.stream(RESPCommand("PSYNC", "?", "-1"), silence: Self.silenceLimit) { chunk in
+            try receive(chunk, from: node)
+            progress(bytes)
+            return !isComplete
+        }
+        // A diskless transfer ends with a mark that is not part of the file.
+        try file.truncate(atOffset: UInt64(bytes))
+        try file.synchronize()
+    }
+
+    private mutating func receive(_ chunk: UnsafeRawBufferPointer, from node: NodeName) throws {
+        var rest = chunk[...]
+        while !rest.isEmpty, !isComplete {
+            // The decoder gets the lines one at a time, so that the file begins with a new part.
+            let end = isReceivingFile ? nil : rest.firstIndex(of: UInt8(ascii: "\n"))
+            let part = UnsafeRawBufferPointer(rebasing: end.map { rest[...$0] } ?? rest)
+            rest = rest.dropFirst(part.count)
+            if isReceivingFile { try write(part) }
+            var events: [ReplicationEvent] = []
+            decoder.feedFromMaster(part) { events.append($0) }
+            for event in events { try handle(event, from: node) }
+        }
+    }
+
+    private mutating func write(_ part: UnsafeRawBufferPointer) throws {
+        // The disk may be that of a server, which stops accepting writes if it is full.
+        let directory = FilePath.directory(of: path)
+        if BackupWriter.shortage(ofSpaceFor: part.count, in: directory) != nil { throw POSIXError(.ENOSPC) }
+        try file.write(contentsOf: part)
+        bytes += part.count
+    }
+
+    private mutating func handle(_ event: ReplicationEvent, from node: NodeName) throws {
+        switch event {
+        case .answer(.fullResync(let id, let offset), _): position = (id, offset, .now)
+        case .answer(.refused(let code, let text), _): throw BackupError.syncRefused(node, reply: "\(code) \(text)")
+        case .answer: throw BackupError.syncRefused(node, reply: "an unexpected reply")
+        case .snapshotBegan: isReceivingFile = true
+        case .snapshotEnded(let length):
+            bytes = length
+            isComplete = true
+        default: break
+        }
+    }
+
+    /// Reads the file to its end, which checks its structure and its checksum.
+    ///
+    /// - Throws: `RDBError`.
+    func verify() throws -> (header: RDBHeader, keys: Int) {
+        let stream = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
+        var reader = try RDBReader { Task.isCancelled ? 0 : read(stream.fileDescriptor, $0.baseAddress, $0.count) }
+        var keys = 0
+        while try reader.next() != nil { keys += 1 }
+        return (reader.header, keys)
+    }
+}

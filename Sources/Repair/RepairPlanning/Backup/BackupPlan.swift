@@ -1,0 +1,91 @@
+package import ClusterModel
+import Derivations
+import Diagnosis
+package import Examination
+import RuleFormat
+import Samples
+
+/// Chooses the servers from which `rcdoctor backup` fetches the RDB file of each shard.
+package struct BackupPlan: Sendable {
+    package struct Source: Sendable {
+        package let node: NodeName
+        /// The servers of one host fork one after the other.
+        package let host: String
+    }
+
+    package struct Shard: Sendable {
+        package let master: NodeName
+        /// All slots for a server outside a cluster.
+        package let slots: SlotSet
+        /// The servers to try in turn: the synced replicas, and then the master.
+        package var sources: [Source] = []
+        /// Why other servers of the shard must not fork.
+        package var obstacles: [BackupObstacle] = []
+    }
+
+    package private(set) var shards: [Shard] = []
+    /// What the backup will lack, whatever becomes of its transfers.
+    package let gaps: [BackupObstacle]
+
+    /// - Throws: a database error if the facts can't be read.
+    package init(_ examination: Examination) throws {
+        let state = try ServiceState(examination)
+        let memory = try HostMemory(examination)
+        let foreign = ChangeScope.serversOfOtherGroups(in: examination)
+        let masters = examination.sample.nodes.filter { $0.isMasterWithData && !foreign.contains($0.name) }
+        if state.isCluster {
+            let uncovered = masters.reduce(SlotSet.all) { $0.subtracting($1.servedSlots) }
+            gaps = uncovered.isEmpty ? [] : [.uncoveredSlots(uncovered)]
+        } else {
+            gaps = state.masters.filter { examination.member($0) == nil && !foreign.contains($0) }
+                .map(BackupObstacle.unqueriedMaster)
+        }
+
+        var transfers: [String: Int] = [:]
+        for master in masters.sorted(by: { ($0.servedSlots.min() ?? .max, $0.name) < ($1.servedSlots.min() ?? .max, $1.name) }) {
+            func source(_ node: NodeSample) -> Source {
+                Source(node: node.name, host: memory.crowdedHost(of: node.name) ?? examination.host(of: node))
+            }
+            let replicas = state.replicas(of: master).filter { state.mirrors($0, master: master.name) }
+                .compactMap(examination.member)
+                .sorted { transfers[source($0).host, default: 0] < transfers[source($1).host, default: 0] }
+            var shard = Shard(master: master.name, slots: master.servedSlots)
+            for node in replicas + [master] {
+                if let obstacle = memory.obstacle(toForking: node) ?? examination.obstacle(toSaving: node) {
+                    shard.obstacles.append(obstacle)
+                } else {
+                    shard.sources.append(source(node))
+                }
+            }
+            if let first = shard.sources.first { transfers[first.host, default: 0] += 1 }
+            shards.append(shard)
+        }
+    }
+}
+
+extension ServiceState {
+    /// Whether a replica is connected, and nothing suggests that its keys differ from those of its master.
+    fileprivate func mirrors(_ replica: NodeName, master: NodeName) -> Bool {
+        copies[replica].process?.linkIsUp == true && contentObstacle(of: replica) == nil
+            && !copies[replica].hasOwnKeys(beside: copies[master])
+    }
+}
+
+extension Examination {
+    /// A sync that is not diskless replaces the server's RDB file, which may be the last one with some lost keys.
+    fileprivate func obstacle(toSaving node: NodeSample) -> BackupObstacle? {
+        let isDiskless = node.config?["repl-diskless-sync"]?.text == "yes"
+        guard !isDiskless, let finding = diagnosis.blockers.first(where: { $0.blocks(.save) }) else { return nil }
+        return .overwritesFile(node.name, rule: finding.rule.id)
+    }
+}
+
+extension NodeSample {
+    /// The slots of a cluster node, or all slots for a server outside a cluster.
+    package var servedSlots: SlotSet { nodes.map { $0.myself?.slots ?? SlotSet() } ?? .all }
+
+    fileprivate var isMasterWithData: Bool {
+        state == .answered && !isSentinel && info?.role == .master
+            && (!servedSlots.isEmpty || info?.databases.isEmpty == false)
+    }
+}

@@ -1,0 +1,119 @@
+import ClusterModel
+import Derivations
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Samples
+
+/// Gives the nodes of `--add` their roles, and plans how they join.
+struct Enlargement {
+    /// The added nodes that are to become replicas, with their masters.
+    private(set) var pairs: [(replica: NodeSample, master: NodeSample)] = []
+
+    private let members: RebalanceMembers
+    private let examination: Examination
+
+    /// - Parameter wanted: the number of replicas for each master; nil for the number that most masters have.
+    init(_ members: RebalanceMembers, replicas wanted: Int?, in examination: Examination) {
+        self.members = members
+        self.examination = examination
+        let present = members.owners.filter { !members.isAdded($0) }
+        func oldReplicas(of master: NodeSample) -> Int {
+            members.all.count { members.master(of: $0)?.name == master.name && !members.isAdded($0) }
+        }
+        let counts = present.map(oldReplicas).sorted()
+        let perMaster = wanted ?? counts.dropFirst(counts.count / 2).first ?? 0
+        let lacking = present.filter { !members.isLeaving($0) }.map { max(0, perMaster - oldReplicas(of: $0)) }
+        let forNewShards = max(0, members.added.count - (wanted == nil ? 0 : lacking.reduce(0, +)))
+
+        // The added masters that have slots or replicas have got their role in an earlier run.
+        var free = members.added.filter {
+            $0.isClusterMaster && $0.servedSlots.isEmpty && members.stayingReplicas(of: $0).isEmpty
+        }
+        var masters = members.staying.filter { node in node.isClusterMaster && !free.contains { $0.name == node.name } }
+        while masters.count(where: members.isAdded) < forNewShards / (perMaster + 1), !free.isEmpty {
+            func load(_ node: NodeSample) -> (Int, NodeName) {
+                (masters.count { examination.host(of: $0) == examination.host(of: node) }, node.name)
+            }
+            free.sort { load($0) < load($1) }
+            masters.append(free.removeFirst())
+        }
+        // A new master comes first, because it gets slots only once its replicas have synced.
+        pairs = ClusterLayout.assign(free, to: masters, host: examination.host) { master in
+            2 * members.stayingReplicas(of: master).count - (members.isAdded(master) ? 1 : 0)
+        }
+    }
+
+    func becomesReplica(_ node: NodeSample) -> Bool { pairs.contains { $0.replica.name == node.name } }
+
+    /// Why clients would be worse off on an added node that has neither slots nor a master yet.
+    var obstacles: [any Refusal] {
+        guard let model = members.owners.first(where: { !members.isAdded($0) }) else { return [] }
+        let newcomers = members.added.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
+        let links = pairs.flatMap { [($0.replica, $0.master), ($0.master, $0.replica)] }.filter { members.isAdded($0.0) }
+        return newcomers.compactMap { difference(of: $0, from: model) }
+            + links.compactMap { examination.authentication?.check(.replication, from: $0.name, to: $1.name).refusal }
+    }
+
+    private func difference(of node: NodeSample, from model: NodeSample) -> RebalanceObstacle? {
+        func missing(_ names: (DetailFacts) -> [String]) -> [String] {
+            guard let wanted = model.details.map(names), let own = node.details.map(names) else { return [] }
+            return wanted.filter { !own.contains($0) }
+        }
+        if node.info?.databases.isEmpty == false, node.nodes?.myself?.openSlots.isEmpty == true {
+            return .hasKeys(node.name)
+        }
+        if node.isOpen(to: "default"), !model.isOpen(to: "default") { return .lacksPassword(node.name) }
+        if case let users = missing({ $0.users.map(\.user) }), !users.isEmpty {
+            return .lacksUsers(node.name, users: users)
+        }
+        if case let modules = missing({ $0.modules.map(\.name) }), !modules.isEmpty {
+            return .lacksModules(node.name, modules: modules)
+        }
+        let allUseAOF = members.all.allSatisfy { members.isAdded($0) || $0.info?["aof_enabled"] == "1" }
+        return allUseAOF && node.info?["aof_enabled"] == "0" ? .lacksAOF(node.name) : nil
+    }
+
+    /// Introduces the added nodes, and waits until all nodes know each other and the new replicas have synced.
+    func steps(_ builder: RebalanceSteps) throws(PlanningError) -> [RepairStep] {
+        let language = examination.language
+        guard let introducer = members.owners.first(where: { !members.isLeaving($0) }) ?? members.owners.first else {
+            return []
+        }
+        var meeting: [RepairStep] = []
+        let ids = members.staying.compactMap(\.id) + members.owners.compactMap(\.id)
+        for node in members.added where !knowsAll(node, ids: ids) {
+            guard let meet = examination.introduction(of: node, to: introducer) else {
+                throw PlanningError(RebalanceObstacle.noAddress(node.name, peer: introducer.name))
+            }
+            meeting.append(builder.step(meet, on: introducer, title: language.localized("add \(node.name) to the cluster")))
+        }
+        let observers = members.staying + members.owners.filter(members.isLeaving)
+        meeting = meeting.checked(
+            by: observers.map { Condition($0.name, kind: .knows(ids.withoutDuplicates)) }
+                + members.added.map { Condition($0.name, kind: .stateOK) }
+        )
+
+        let hasSeveralHosts = Set(members.staying.map(examination.host)).count > 1
+        let replicating = pairs.compactMap { replica, master -> RepairStep? in
+            guard var step = builder.replicate(master, on: replica) else { return nil }
+            step.guards = [Condition(replica.name, kind: .noKeys)]
+            if hasSeveralHosts, examination.host(of: replica) == examination.host(of: master) {
+                step.impact.add(warning: language.localized("the replica is on the same host as its master"))
+            }
+            return step
+        }
+        // The first sync of a master with data may take longer than any timeout, and nothing depends on it.
+        let links = pairs.filter(\.master.servedSlots.isEmpty).map { Condition($0.replica.name, kind: .linkUp) }
+        return meeting + replicating.checked(by: links)
+    }
+
+    /// Whether a node and the other members list each other.
+    private func knowsAll(_ node: NodeSample, ids: [NodeID]) -> Bool {
+        ids.allSatisfy { node.nodes?[$0] != nil } && members.staying.allSatisfy { other in
+            node.id.map { other.nodes?[$0] != nil } == true
+        }
+    }
+}

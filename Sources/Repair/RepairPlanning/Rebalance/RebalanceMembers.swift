@@ -1,0 +1,77 @@
+import ClusterModel
+import Derivations
+import Examination
+import Nodes
+import Samples
+
+/// The nodes of a rebalance, by what becomes of them; some may have joined or left in an earlier run.
+struct RebalanceMembers {
+    /// The members that stay, including the added nodes.
+    let staying: [NodeSample]
+    let added: [NodeSample]
+    /// The removed nodes that still know the cluster, or that it still lists.
+    let leaving: [NodeSample]
+    /// The members that don't respond, as a target lists them.
+    let silent: [ClusterNode]
+
+    var all: [NodeSample] { staying + leaving }
+    /// The masters that own slots.
+    var owners: [NodeSample] { all.filter { $0.isClusterMaster && !$0.servedSlots.isEmpty } }
+
+    init(_ request: RebalanceRequest, in examination: Examination) throws(PlanningError) {
+        func names(_ selection: NodeSelection?) -> [NodeName] {
+            // A node that was named by its hostname is listed by its address once it has joined.
+            (selection?.nodes ?? []).map { name in name.endpoint.map(examination.copies.node(at:)) ?? name }
+        }
+        let addedNames = names(request.added)
+        let removedNames = names(request.removed)
+        if let node = addedNames.first(where: removedNames.contains) {
+            throw PlanningError(RebalanceObstacle.addedAndRemoved(node))
+        }
+        let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.myself != nil }
+        let informed = nodes.filter { $0.nodes?.nodes.contains { !$0.slots.isEmpty } == true }
+        let remaining = informed.filter { !removedNames.contains($0.name) }
+        guard let view = remaining.first(where: \.isSeed)?.nodes else {
+            let isRemoved = informed.contains(where: \.isSeed)
+            throw PlanningError(isRemoved ? RebalanceObstacle.targetRemoved(other: remaining.first?.name) : .noCluster)
+        }
+        func isMember(_ node: NodeSample) -> Bool { node.nodes?.nodes.contains { view[$0.id] != nil } == true }
+
+        if let foreign = nodes.first(where: { !isMember($0) && (!$0.isLoneNode || !$0.servedSlots.isEmpty) }),
+            !request.namedNodes.isEmpty || !foreign.isLoneNode
+        {
+            let named = nodes.first { !isMember($0) && (addedNames + removedNames).contains($0.name) }
+            throw PlanningError(RebalanceObstacle.otherCluster((named ?? foreign).name))
+        }
+        added = nodes.filter { addedNames.contains($0.name) }
+        if let name = addedNames.first(where: { name in !nodes.contains { $0.name == name } }) {
+            let node = examination.sample.nodes.first { $0.name == name }
+            throw PlanningError(
+                node?.state == .answered
+                    ? RebalanceObstacle.notInClusterMode(name) : .unreachableNewNode(name, reason: node?.failure ?? "")
+            )
+        }
+        staying = nodes.filter { !removedNames.contains($0.name) && (isMember($0) || addedNames.contains($0.name)) }
+        leaving = nodes.filter { removedNames.contains($0.name) && isMember($0) }
+        let answered = Set(nodes.compactMap(\.id))
+        silent = view.nodes.filter { !answered.contains($0.id) && !$0.flags.contains(.handshake) }
+    }
+
+    func isLeaving(_ node: NodeSample) -> Bool { leaving.contains { $0.name == node.name } }
+
+    func isAdded(_ node: NodeSample) -> Bool { added.contains { $0.name == node.name } }
+
+    func master(of replica: NodeSample) -> NodeSample? {
+        replica.nodes?.myself?.masterID.flatMap { id in all.first { $0.id == id } }
+    }
+
+    /// The replicas of a master that stay in the cluster.
+    func stayingReplicas(of master: NodeSample) -> [NodeSample] {
+        staying.filter { $0.nodes?.myself?.masterID != nil && $0.nodes?.myself?.masterID == master.id }
+    }
+}
+
+extension NodeSample {
+    /// Whether the node's own line in CLUSTER NODES has the master flag.
+    var isClusterMaster: Bool { nodes?.myself?.isMaster == true }
+}

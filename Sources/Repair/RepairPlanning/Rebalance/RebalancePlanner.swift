@@ -1,0 +1,190 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Localization
+import RuleFormat
+import Samples
+
+/// Plans what is left of a ``RebalanceRequest``: nodes join, slots move, and nodes leave, in that order.
+struct RebalancePlanner {
+    private let request: RebalanceRequest
+    private let goal: RepairGoal
+    private let examination: Examination
+    private let state: ServiceState
+    private let memory: HostMemory
+    private let members: RebalanceMembers
+    private let enlargement: Enlargement
+    private let builder: RebalanceSteps
+    private let sizes: SlotSizes
+
+    /// - Parameter finding: the finding that the steps repair; nil for a request.
+    init(_ request: RebalanceRequest, goal: RepairGoal = RepairGoal(), for finding: Finding? = nil, in examination: Examination)
+        throws(PlanningError)
+    {
+        self.request = request
+        self.goal = goal
+        self.examination = examination
+        do {
+            state = try ServiceState(examination)
+            memory = try HostMemory(examination)
+        } catch {
+            throw PlanningError(RequestObstacle.unreadableScan(error))
+        }
+        members = try RebalanceMembers(request, in: examination)
+        enlargement = Enlargement(members, replicas: request.replicas, in: examination)
+        let origin = finding.map { StepOrigin.rule(id: $0.rule.id) } ?? .request(.rebalance)
+        builder = RebalanceSteps(origin: origin, finding: finding?.id ?? origin.label, members: members, examination: examination)
+        sizes = examination.slotSizes ?? SlotSizes(estimatedFrom: members.owners)
+    }
+
+    /// The masters that share the slots in the end.
+    private var heirs: [NodeSample] { members.staying.filter { $0.isClusterMaster && !enlargement.becomesReplica($0) } }
+
+    /// The steps, which have not passed the gate yet.
+    func steps() throws(PlanningError) -> [RepairStep] {
+        let removal = Removal(members: members, builder: builder, examination: examination)
+        let resumed = unfinishedTransfers
+        try PlanningError.requireNone(of: obstacles(resuming: resumed ?? []))
+        try PlanningError.requireNone(of: enlargement.obstacles + removal.obstacles(in: state, after: enlargement))
+        // The replicas of a shard join the master that takes its last slot.
+        var transfers = if let resumed { resumed } else { try newTransfers() }
+        transfers.sort { need(of: $0) > need(of: $1) }
+        try PlanningError.requireNone(of: obstacles(to: transfers))
+
+        var moves = transfers.flatMap { builder.moves(of: $0, sizes: sizes, masters: heirs) }
+        if members.owners.count >= 3, heirs.count < 3, !moves.isEmpty {
+            let warning = examination.language.localized("with fewer than three masters, no replica is promoted automatically")
+            moves[0].impact.add(warning: warning)
+        }
+        let libraries = transfers.filter(\.target.servedSlots.isEmpty).flatMap(builder.libraries)
+        func heir(of master: NodeSample) -> NodeSample? {
+            transfers.last { $0.source.name == master.name }?.target
+                ?? heirs.min { members.stayingReplicas(of: $0).count < members.stayingReplicas(of: $1).count }
+        }
+        var steps =
+            try enlargement.steps(builder) + libraries.grouped { [$0.node.text, $0.libraryName] }.compactMap(\.first)
+            + removal.preparation + moves + removal.steps(heir: heir, after: enlargement)
+        steps += goal.restoredSettings(in: examination).map { restored in
+            var step = restored
+            (step.origin, step.findings) = (builder.origin, [builder.finding])
+            return step
+        }
+        // Slots can't return to a node that has left. The opposite request reverts a change of members.
+        if !request.namedNodes.isEmpty { for index in steps.indices { steps[index].undo = nil } }
+        return steps
+    }
+
+    /// Sorts the transfers of a source so that the last one goes to a master with few replicas, on other hosts.
+    private func need(of transfer: SlotTransfer) -> (Int, Int) {
+        let orphans = members.isLeaving(transfer.source) ? members.stayingReplicas(of: transfer.source) : []
+        guard !orphans.isEmpty else { return (.max, 0) }
+        let neighbours = orphans.count { examination.host(of: $0) == examination.host(of: transfer.target) }
+        return (members.stayingReplicas(of: transfer.target).count, neighbours)
+    }
+
+    // MARK: - Which slots move
+
+    /// The slots that are not where an earlier run was to put them; nil if there is no such run to continue.
+    ///
+    /// A new plan would differ, because clients have changed the sizes of the slots.
+    private var unfinishedTransfers: [SlotTransfer]? {
+        guard goal.hasBegun else { return nil }
+        var transfers: [SlotTransfer] = []
+        for (id, slots) in goal.slotDestinations {
+            let successor = examination.master(of: id)?.name
+            guard let target = heirs.first(where: { $0.name == successor }) else { return nil }
+            for source in members.all where source.isClusterMaster && source.name != target.name {
+                let migrating = source.nodes?.myself?.openSlots.filter { $0.direction == .migrating }.map(\.slot) ?? []
+                let left = source.servedSlots.union(SlotSet(slots: migrating)).intersection(slots)
+                if !left.isEmpty { transfers.append(SlotTransfer(source: source, target: target, slots: left)) }
+            }
+        }
+        let moved = transfers.reduce(SlotSet()) { $0.union($1.slots) }
+        let emptiesAll = members.owners.allSatisfy { !members.isLeaving($0) || $0.servedSlots.subtracting(moved).isEmpty }
+        return emptiesAll ? transfers : nil
+    }
+
+    private func newTransfers() throws(PlanningError) -> [SlotTransfer] {
+        let emptied = members.owners.filter(members.isLeaving)
+        let changesMasters = !emptied.isEmpty || heirs.contains(where: members.isAdded)
+        guard request.measure != nil || request.namedNodes.isEmpty || changesMasters else { return [] }
+        if request.measure == .memory, let master = examination.slotSizes.map(\.unmeasuredMasters.first) ?? heirs.first?.name {
+            throw PlanningError(RebalanceObstacle.unmeasuredKeys(master))
+        }
+        let masters = heirs + emptied
+        let balancer = SlotBalancer(
+            masters.map(\.servedSlots),
+            leaving: Set(heirs.count..<masters.count),
+            by: request.measure ?? .slots,
+            bytes: sizes.bytes
+        )
+        return balancer.transfers.map { SlotTransfer(source: masters[$0.from], target: masters[$0.to], slots: $0.slots) }
+    }
+
+    // MARK: - Obstacles
+
+    /// Why the cluster is in no state for a rebalance; the slots of `resumed` may be open.
+    private func obstacles(resuming resumed: [SlotTransfer]) -> [any Refusal] {
+        // A node that misses a CLUSTER FORGET would introduce the removed node again.
+        let silent = members.silent.filter { !$0.slots.isEmpty || !members.leaving.isEmpty || isRemoved($0) }
+        guard silent.isEmpty else {
+            return [RebalanceObstacle.silentMembers(silent.map { $0.endpoint?.description ?? $0.id.short })]
+        }
+        guard !heirs.isEmpty else { return [RebalanceObstacle.noMasterLeft] }
+        let dangers = examination.diagnosis.blockers.filter { $0.blocks(.maintenance) || $0.blocks(.repairs) }
+        guard dangers.isEmpty else { return dangers.map(\.obstacle) }
+
+        let pending = resumed.reduce(SlotSet()) { $0.union($1.slots) }
+        var claimed = SlotSet()
+        for master in members.owners {
+            let disputed = claimed.intersection(master.servedSlots).subtracting(pending)
+            guard disputed.isEmpty else { return [RebalanceObstacle.disputedSlots(disputed)] }
+            claimed.formUnion(master.servedSlots)
+        }
+        guard claimed == .all else { return [ServiceObstacle.uncoveredSlots(count: HashSlot.count - claimed.count)] }
+        if let node = members.owners.first(where: { $0.clusterInfo?.state != "ok" }) {
+            return [ServiceObstacle.clusterDown(node.name)]
+        }
+        let busy = pending.isEmpty ? (try? examination.migratingNodes()) ?? [] : []
+        let migrating = members.all.filter(\.isClusterMaster).first { master in
+            busy.contains(master.name) || master.nodes?.myself?.openSlots.contains { !pending.contains($0.slot) } == true
+        }
+        return migrating.map { [RebalanceObstacle.otherMigration($0.name)] } ?? []
+    }
+
+    private func isRemoved(_ line: ClusterNode) -> Bool {
+        line.endpoint.map { request.removed?.nodes.contains(NodeName($0)) == true } == true
+    }
+
+    /// Why a target can't take its slots: it has keys in them already, or lacks the memory at some point of the plan.
+    private func obstacles(to transfers: [SlotTransfer]) -> [any Refusal] {
+        let servers = ClusterState(examination).nodes
+        return heirs.compactMap { target -> (any Refusal)? in
+            var (growth, peak) = (0, 0)
+            for transfer in transfers {
+                if transfer.source.name == target.name { growth -= sizes.bytes(in: transfer.slots) }
+                guard transfer.target.name == target.name else { continue }
+                let isImporting = target.nodes?.myself?.openSlots.isEmpty == false
+                if !isImporting, servers[target.name]?.hasStrayKeys(in: transfer.slots) == true {
+                    return RebalanceObstacle.strayKeys(target.name)
+                }
+                growth = growth.plus(sizes.bytes(in: transfer.slots))
+                peak = max(peak, growth)
+            }
+            if let shortage = servers[target.name]?.memoryShortage(for: peak, name: target.name) { return shortage }
+            let replicas = members.stayingReplicas(of: target) + enlargement.pairs.filter { $1.name == target.name }.map(\.replica)
+            return ([target] + replicas).lazy.compactMap { node in
+                memory.headroom(of: node).flatMap {
+                    $0 < peak ? RebalanceObstacle.hostTooSmall(node.name, needed: peak, free: $0) : nil
+                }
+            }.first
+        }
+    }
+}
+
+extension RepairStep {
+    fileprivate var libraryName: String {
+        if case .loadLibrary(.libraryCode(_, let name)) = action { name } else { "" }
+    }
+}

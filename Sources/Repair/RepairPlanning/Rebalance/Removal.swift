@@ -1,0 +1,88 @@
+import ClusterModel
+import Examination
+import Localization
+import Samples
+
+/// Plans how the nodes of `--remove` leave, before and after their slots have moved.
+struct Removal {
+    /// With `yes`, a shard that loses its last slot joins that slot's new master, which then forks for a full sync.
+    private static let replicaMigration = "cluster-allow-replica-migration"
+
+    let members: RebalanceMembers
+    let builder: RebalanceSteps
+    let examination: Examination
+
+    private var language: Language { examination.language }
+
+    /// Replicas come first, because a node can't forget its master.
+    private var leaving: [NodeSample] {
+        members.leaving.filter { !$0.isClusterMaster } + members.leaving.filter(\.isClusterMaster)
+    }
+
+    /// The removed nodes that would join another shard by themselves.
+    private var migratingNodes: [NodeSample] {
+        leaving.filter { node in
+            let master = members.master(of: node) ?? node
+            return members.isLeaving(master) && !master.servedSlots.isEmpty
+                && node.config?[Self.replicaMigration]?.text == "yes"
+        }
+    }
+
+    /// - Parameter enlargement: the replicas that join in the same plan.
+    func obstacles(in state: ServiceState, after enlargement: Enlargement) -> [any Refusal] {
+        let withStrayKeys = leaving.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
+            .filter { $0.info?.databases.isEmpty == false && $0.nodes?.myself?.openSlots.isEmpty == true }
+        let weakened = members.owners.filter { master in
+            !members.isLeaving(master) && leaving.contains { members.master(of: $0)?.name == master.name }
+        }
+        return withStrayKeys.map { RebalanceObstacle.strayKeys($0.name) }
+            + weakened.compactMap { state.writeObstacle(of: $0, replicas: members.stayingReplicas(of: $0).map(\.name)) }
+    }
+
+    var preparation: [RepairStep] {
+        let title = language.localized("keep the node from joining another shard once its own has no slots")
+        return migratingNodes.map { builder.step(.set(Self.replicaMigration, .text("no")), on: $0, title: title) }
+    }
+
+    /// - Parameter heir: the master that takes the staying replicas of a removed master.
+    func steps(heir: (NodeSample) -> NodeSample?, after enlargement: Enlargement) -> [RepairStep] {
+        var steps: [RepairStep] = []
+        for master in leaving where master.isClusterMaster {
+            guard let heir = heir(master) else { continue }
+            for var step in members.stayingReplicas(of: master).compactMap({ builder.replicate(heir, on: $0) }) {
+                step.impact.add(
+                    warning: language.localized(
+                        "the shard of \(master.name) is dissolved. To keep it, drain that node before you remove it"
+                    )
+                )
+                steps.append(step)
+            }
+        }
+        for node in leaving { steps += forget(node, after: enlargement) }
+        // A node that still knew the cluster would keep replicating, and would sooner or later join again.
+        for node in leaving where node.nodes?.nodes.count != 1 {
+            var step = builder.step(.reset(isHard: true), on: node, title: language.localized("make the node leave the cluster"))
+            step.verification.checks = members.staying.prefix(1).compactMap(\.id).map {
+                Condition(node.name, kind: .forgotten($0))
+            }
+            steps.append(step)
+        }
+        let title = language.localized("restore the setting")
+        return steps + migratingNodes.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+    }
+
+    private func forget(_ node: NodeSample, after enlargement: Enlargement) -> [RepairStep] {
+        guard let id = node.id else { return [] }
+        // An added node learns of the removed ones when it joins.
+        let listing = members.staying.filter { $0.nodes?[id] != nil || members.isAdded($0) }
+        let title = language.localized("remove \(node.name) from the cluster")
+        var steps = listing.map { builder.step(.forget(id), on: $0, title: title) }
+        if let master = members.master(of: node), !members.isLeaving(master), !steps.isEmpty,
+            members.stayingReplicas(of: master).isEmpty,
+            !enlargement.pairs.contains(where: { $0.master.name == master.name })
+        {
+            steps[0].impact.add(warning: language.localized("\(master.name) will have no replica"))
+        }
+        return steps.checked(by: listing.map { Condition($0.name, kind: .forgotten(id)) })
+    }
+}

@@ -1,0 +1,60 @@
+package import ClusterModel
+package import Localization
+import Rules
+
+/// Why a backup lacks some keys, or may lack them; sizes are in bytes.
+package enum BackupObstacle: Refusal, Equatable {
+    case uncoveredSlots(SlotSet)
+    case unqueriedMaster(NodeName)
+    case noMemory(NodeName, needed: Int, free: Int)
+    case noOvercommit(NodeName, needed: Int, free: Int)
+    case overwritesFile(NodeName, rule: String)
+    case behindMaster(NodeName)
+    case failedTransfer(NodeName, reason: String)
+    case missingShard(master: NodeName)
+    case migratingSlots(NodeName)
+    case changedSlots(NodeName)
+
+    package func text(in language: Language) -> String {
+        func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
+        return switch self {
+        case .uncoveredSlots(let slots):
+            language.localized("No master that responds serves these slots: \(slots.shortened).")
+        case .unqueriedMaster(let master):
+            language.localized("The master \(master) does not respond.")
+        case .noMemory(let node, let needed, let free):
+            language.localized(
+                """
+                A fork of \(node) needs about \(size(needed)) of memory, but its host or container has only \
+                \(size(free)) free. Free some memory, or add a replica on another host.
+                """
+            )
+        case .noOvercommit(let node, let needed, let free):
+            language.localized(
+                """
+                A fork of \(node) may fail, because the server uses \(size(needed)) and its host has only \
+                \(size(free)) available. Set vm.overcommit_memory to 1 on that host.
+                """
+            )
+        case .overwritesFile(let node, let rule):
+            language.localized(
+                """
+                A sync would overwrite the RDB file of \(node), which may still be needed (see \(rule) in a scan). \
+                Set repl-diskless-sync to yes on that server.
+                """
+            )
+        case .behindMaster(let replica):
+            language.localized("The replica \(replica) has not caught up with its master.")
+        case .failedTransfer(let node, let reason):
+            language.localized("The transfer from \(node) failed: \(reason)")
+        case .missingShard(let master):
+            language.localized("The keys of \(master) were not backed up.")
+        case .migratingSlots(let master):
+            language.localized("\(master) is migrating slots, so keys of these slots may be missing.")
+        case .changedSlots(let master):
+            language.localized(
+                "\(master) has migrated slots, changed its role or stopped responding meanwhile, so keys may be missing."
+            )
+        }
+    }
+}
