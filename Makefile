@@ -178,6 +178,7 @@ bench: ## benchmark a release build against redis-cli, tcpdump and tshark, and o
 	Benchmarks/scan-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots
+	Benchmarks/back-up-and-rebalance
 	Benchmarks/repair-wide-damage
 	Benchmarks/list-keys
 

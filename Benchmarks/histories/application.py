@@ -9,7 +9,7 @@ import time
 from collections import namedtuple
 from concurrent.futures import ThreadPoolExecutor
 
-from servers import PASSWORD, encode, read_reply
+from servers import PASSWORD, Endpoint, encode, read_reply
 
 WRITES_PER_SECOND = 50
 SHARE_OF_OVERWRITES = 0.2
@@ -75,7 +75,11 @@ class Application:
                 number = next(self.numbers)
                 overwrites = self.acknowledged and self.rng.random() < SHARE_OF_OVERWRITES
                 key = self.rng.choice(self.acknowledged).key if overwrites else f"{self.key_prefix}{number}"
-                if call("SET", key, number) != "OK":
+                reply = call("SET", key, number)
+                if reply.startswith("ASK "):
+                    target = Endpoint(*reply.split()[2].rsplit(":", 1), PASSWORD)
+                    reply = target.pipeline([("ASKING",), ("SET", key, number)])[1]
+                if reply != "OK":
                     return
                 self.acknowledged.append(Write(number, key, host, time.time()))
                 if not self.wait_for_turn():

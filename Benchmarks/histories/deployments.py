@@ -34,6 +34,8 @@ def sentinel_id(sentinel):
 class Deployment:
     timeout_ms = 1500
     cluster_settings = []
+    master_count = 3
+    spare_count = 0  # The last nodes of a cluster are left unconnected.
 
     def __init__(self, history, program, root):
         self.history, self.program, self.root, self.topology = history, program, root, history.topology
@@ -80,8 +82,8 @@ class Deployment:
             if not server.start():
                 raise RuntimeError(f"{server.address} did not start")
         if self.topology == "cluster":
-            form_cluster(self.nodes)
-        wait_for(lambda: not self.view().faults, "a healthy deployment")
+            form_cluster(self.nodes[:len(self.nodes) - self.spare_count], self.master_count)
+        wait_for(lambda: self.spare_count or not self.view().faults, "a healthy deployment")
 
     def cut(self, server, others):
         hosts = "{ " + ", ".join(other.host for other in others) + " }"

@@ -2,6 +2,7 @@
 
 import contextlib
 import time
+from collections import Counter
 
 import doctor
 import oracle
@@ -209,4 +210,40 @@ class Password(Request):
         return sorted(self.deployment.view().faults)
 
 
-REQUESTS = {"recovery": Recovery, "drain": Drain, "set": Set, "password": Password}
+class Resize(Request):
+    """A cluster of four shards gets a fifth, or loses its first. Either way, the application's slot moves."""
+
+    def __init__(self, deployment, application, option: str, shard: list) -> None:
+        super().__init__(deployment, application)
+        self.command = f"rcdoctor rebalance {self.target} {option} {','.join(node.address for node in shard)} --apply"
+        self.outsiders = shard if option == "--remove" else []
+
+    def problems(self, undone: bool):
+        members = [node for node in self.deployment.nodes if node not in self.outsiders]
+        share = 16384 // (len(members) // 2)
+        for node in self.deployment.nodes:
+            view = node.call("CLUSTER", "NODES")
+            if len(view.splitlines()) != (len(members) if node in members else 1) or "[" in view:
+                yield f"{node.address} lists other members than expected, or an open slot"
+            if setting(node, "cluster-allow-replica-migration") != "yes":
+                yield f"{node.address} has a temporary setting"
+        slots, replicas = Counter(), Counter(map(role, members))
+        for first, last, master, *_ in members[0].call("CLUSTER", "SLOTS"):
+            slots[master[2]] += last - first + 1
+        if len(slots) * 2 != len(members) or any(count not in (share, share + 1) for count in slots.values()):
+            yield f"the masters have {sorted(slots.values())} slots"
+        if replicas.pop("master") != len(slots) or set(replicas.values()) != {1}:
+            yield "some master does not have exactly one replica"
+
+
+class Grow(Resize):
+    def __init__(self, deployment, application) -> None:
+        super().__init__(deployment, application, "--add", deployment.nodes[8:])
+
+
+class Shrink(Resize):
+    def __init__(self, deployment, application) -> None:
+        super().__init__(deployment, application, "--remove", deployment.nodes[::4])
+
+
+REQUESTS = {"recovery": Recovery, "drain": Drain, "set": Set, "password": Password, "grow": Grow, "shrink": Shrink}

@@ -75,7 +75,7 @@ def own_address_if_master(node):
 class CheckingOperator(busy.Operator):
     """Checks the goal of the request after each command that reports it as reached or as undone."""
 
-    subcommands = "scan|fix|drain|failover|set|password"
+    subcommands = "scan|fix|drain|failover|set|password|rebalance"
 
     def __init__(self, request, seconds, transcript, log):
         super().__init__(request.deployment, seconds, transcript)
@@ -118,6 +118,10 @@ class CheckingOperator(busy.Operator):
         elif continuation == "repeat":
             state_home = shlex.quote(str(self.deployment.root / OTHER_STATE_HOME))
             self.repair(request.command, ledger, f"XDG_STATE_HOME={state_home} ")
+            if isinstance(request, goals.Resize) and not self.has_succeeded:
+                # Without its journal, a rebalance refuses an open slot, and names this repair.
+                for command in f"rcdoctor fix {request.target} --apply", request.command:
+                    self.repair(command, ledger, f"XDG_STATE_HOME={state_home} ")
         elif continuation == "scan":
             self.follow_scan(ledger)
         else:
@@ -133,6 +137,8 @@ def history_of(topology, request, server):
     """A setting or a password takes several steps on each node, so these requests get few nodes."""
     if request in ("set", "password"):
         nodes = 4 if topology == "cluster" else 2
+    elif request in ("grow", "shrink"):
+        nodes = 10 if request == "grow" else 8
     else:
         nodes = 6 if topology == "cluster" else 3
     return events.History(seed=0, mix="sweep", server=server, topology=topology, nodes=nodes, persistence="rdb",
@@ -143,11 +149,13 @@ def run_uninterrupted(operator, ledger, trace):
     """Returns the points at which to kill."""
     request = operator.request
     has_handover = isinstance(request, goals.Drain) and request.deployment.sentinels
-    status, _ = operator.repair(request.command + (trace_options(trace) if has_handover else ""), ledger)
+    is_traced = has_handover or isinstance(request, goals.Resize)
+    status, _ = operator.repair(request.command + (trace_options(trace) if is_traced else ""), ledger)
     points = kills.step_points(kills.journal_kinds(request.deployment.root / "state"))
     if status != 0 or not points:
         raise RuntimeError(f"without an interruption, the exit status is {status}, after {len(points)} kinds of steps")
-    return points + (kills.handover_points(kills.command_kinds(trace.read_text())) if has_handover else [])
+    kinds = kills.command_kinds(trace.read_text()) if is_traced else []
+    return points + kills.handover_points(kinds) + kills.migration_points(kinds)
 
 
 def trace_options(trace):
@@ -162,7 +170,7 @@ def kill_at(point, operator, trace):
         kinds = kills.command_kinds(trace.read_text())
     else:
         kinds = kills.journal_kinds(operator.deployment.root / "state")
-    if status != -signal.SIGKILL or kinds[-1:] != [point.kind]:
+    if status != -signal.SIGKILL or not kinds or not kills.is_kind(kinds[-1], point.kind):
         done = ", ".join(filter(None, kinds)) or "no step"
         raise RuntimeError(f"missed the point: exit status {status} after {done}")
 
@@ -223,6 +231,8 @@ def main(topology, request, server, root, records, seconds, program, point=None,
     deployment = SweptDeployment(history_of(topology, request, server.name), (server / "server").resolve(), root)
     if (topology, request) == ("sentinel", "drain"):
         deployment.timeout_ms = HANDOVER_DOWN_AFTER_MS
+    if request in ("grow", "shrink"):
+        deployment.master_count, deployment.spare_count = 4, len(deployment.nodes) - 8
     (root / "bin/rcdoctor").symlink_to(program)
     try:
         deployment.build()

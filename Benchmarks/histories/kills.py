@@ -9,9 +9,12 @@ AFTER_LINES = "RCDOCTOR_TEST_DIE_AFTER"
 AFTER_COMMANDS = "RCDOCTOR_TEST_DIE_AFTER_COMMANDS"
 # Longer than the CLIENT PAUSE of a Sentinel handover.
 PAUSE_EXPIRY_SECONDS = 35
-# What AFTER_COMMANDS counts during a drain. If a command is missing here, the cases miss their points, and say so.
+# What AFTER_COMMANDS counts during a drain or a rebalance. If a command is missing here, the cases miss their points, and say so.
 CHANGING_COMMANDS = {"CLIENT KILL", "CLIENT PAUSE", "CLIENT UNPAUSE", "CONFIG REWRITE", "CONFIG SET", "FAILOVER",
-                     "REPLICAOF", "SENTINEL FAILOVER", "SENTINEL FLUSHCONFIG", "SENTINEL RESET", "SENTINEL SET"}
+                     "REPLICAOF", "SENTINEL FAILOVER", "SENTINEL FLUSHCONFIG", "SENTINEL RESET", "SENTINEL SET",
+                     "CLUSTER FORGET", "CLUSTER MEET", "CLUSTER REPLICATE", "CLUSTER RESET", "CLUSTER SETSLOT", "MIGRATE"}
+# The commands of a slot migration use several connections, so their order varies.
+MIGRATION = "migration"
 
 # rcdoctor is killed if `variable` is set to `count`. Its last action is then of this `kind`. The operator returns after
 # `delay` seconds.
@@ -70,3 +73,16 @@ def handover_points(kinds):
     points = [Point(f"handover-{kind}", AFTER_COMMANDS, count, kind) for kind, count in counts.items()]
     expired = Point("handover-pause-expired", AFTER_COMMANDS, failover, "sentinel-failover", PAUSE_EXPIRY_SECONDS)
     return points + [expired]
+
+
+def migration_points(kinds: list[str]) -> list[Point]:
+    """Points around the first MIGRATE, which the journal records as a part of one step."""
+    if "migrate" not in kinds:
+        return []
+    names = ["slot-open", "keys-moved", "slot-half-assigned"]
+    return [Point(f"migration-{name}", AFTER_COMMANDS, count, MIGRATION)
+            for count, name in enumerate(names, kinds.index("migrate"))]
+
+
+def is_kind(found: str, wanted: str) -> bool:
+    return found == wanted or wanted == MIGRATION and found in ("migrate", "cluster-setslot")

@@ -46,8 +46,9 @@ words:
     both: "is missing on {lacking:plural(master)} and has different code on {different:plural(master)}"
 explain: |
   Functions (7.0+) are replicated like data. FUNCTION LOAD reaches one master and its replicas, but not the other
-  masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node. To check
-  manually, run FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
+  masters. Each master needs the same libraries. New masters get them only from rcdoctor rebalance or redis-cli
+  --cluster add-node. To check manually, run FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not
+  check this.
 breaks: [commands]
 evidence:
   - source: FUNCTION LIST

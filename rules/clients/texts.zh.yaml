@@ -318,7 +318,8 @@ functions-drift:
       differs: "在 {node:node} 上的代码与 {holder:node} 不同（影响 {different:number} 个主节点）"
       both: "在 {lacking:number} 个主节点上缺失，在 {different:number} 个主节点上代码不同"
   explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。\
-    新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
+    新的主节点只能从 rcdoctor rebalance 或 redis-cli --cluster add-node 得到它们。\
+    手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
   fix:
     - 在缺少的节点上加载函数库
     - 查看该函数库的代码。

@@ -60,6 +60,8 @@ fix:
         shell: dmesg -T | tail -n 50
         where: host
         read_only: true
+      - if: not in files
+        rcdoctor: backup {node} backup-{node.port}
       - if: device
         shell: smartctl -a {device}
         where: host

@@ -95,10 +95,10 @@ fix:
         set: maxmemory {NEW_MAXMEMORY}
       - text: If the empty master is meant to hold data, move a share of the slots to it.
         if: how = idle_master
-        optional: true
-        cli: --cluster rebalance {idle} --cluster-use-empty-masters
+        rcdoctor: rebalance {idle} --by memory
       - text: Alternatively, move slots to a master with free memory, or add a shard.
         if: [in cluster, not new_maxmemory, not idle]
+        rcdoctor: rebalance {node} --by memory
       - text: See which keys use the memory, and delete those that are not needed. If the data is only a cache,
           maxmemory-policy allkeys-lru lets the server evict any key instead.
         if: [not how = no_unit, not evicts = all]

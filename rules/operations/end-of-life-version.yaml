@@ -42,3 +42,5 @@ fix:
       - text: Plan a rolling upgrade to a maintained release. Replace NEW_VERSION with that release, such as redis-8.2
           or valkey-9.1. Back up the data first, because older versions cannot read newer files.
         rcdoctor: upgrade {node} --to {NEW_VERSION}
+      - if: not in files
+        rcdoctor: backup {node} backup-{node.port}

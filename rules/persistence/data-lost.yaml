@@ -1,6 +1,7 @@
 title: A master has lost its data
 severity: error
 basis: inferred_cause
+blocks: [save]
 rests_on: the number of keys, together with a flush or a restart
 data_loss: true
 client_effect: keys_missing

@@ -1,6 +1,7 @@
 title: A server started without loading its data file
 severity: error
 basis: observation
+blocks: [save]
 data_loss: true
 client_effect: keys_missing
 key: [node]

@@ -1,6 +1,7 @@
 title: Two nodes write to the same data file
 severity: critical
 basis: observation
+blocks: [save]
 data_loss: true
 obstacles: [shared_file]
 key: [real_path]

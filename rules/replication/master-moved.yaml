@@ -54,6 +54,7 @@ fix:
       - text: >-
           Confirm that {node} is the server that ran at {old}. Back up any server before you make it a replica, because
           the sync replaces its dataset.
+        rcdoctor: backup {node} backup-{node.port}
       - text: If {node} has the current data, point each replica at the new address.
         if: [replica, not successor]
         on: replicas

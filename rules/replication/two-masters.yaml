@@ -197,5 +197,7 @@ cases:
               the sync deletes those keys.
             on: other
             run: INFO keyspace
+          - if: not in files
+            rcdoctor: backup {other} backup-{other.port}
           - text: If the server always starts as a master, make its start script ask the Sentinels for the current
               master.

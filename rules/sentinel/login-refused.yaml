@@ -131,6 +131,7 @@ cases:
             run: SENTINEL RESET {name}
             optional: true
           - text: Otherwise, back up the server's dataset and make it a replica of {master}. Then scan again.
+            rcdoctor: backup {server} backup-{server.port}
   predicted:
     message: "{sentinels:plural(Sentinel)} cannot authenticate new connections to the {role} {server:node}"
     cause: "auth-pass is missing or does not match the server's password"

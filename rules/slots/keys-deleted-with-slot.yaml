@@ -1,6 +1,7 @@
 title: A master deleted keys when their slot was assigned to another node
 severity: error
 basis: observation
+blocks: [save]
 data_loss: true
 client_effect: keys_missing
 applies: ">=7.2"

@@ -3,7 +3,7 @@ severity: warning
 basis: observation
 fix_kind: repair
 harm: loss
-blocks: [maintenance]
+blocks: [maintenance, save]
 applies: ">=7.0"
 for: cluster
 key: [node]

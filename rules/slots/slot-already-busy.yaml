@@ -34,6 +34,8 @@ fix:
           permanently deletes the keys on the node and on its replicas.
         if: keys
         rcdoctor: keys {node}
+      - if: keys
+        rcdoctor: backup {node} backup-{node.port}
       - text: Once the node is empty, reset it to clear its slots.
         run: CLUSTER RESET HARD
         optional: true

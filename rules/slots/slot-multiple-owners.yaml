@@ -49,6 +49,7 @@ fix:
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
       - on: other
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
+      - rcdoctor: backup {node} {other} backup-{node.port}
       - text: "{node} holds no keys in these slots, so assign each slot to {other}."
         if: keys = 0
         run: CLUSTER SETSLOT {first_slot} NODE {other.id}

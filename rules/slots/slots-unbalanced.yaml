@@ -42,15 +42,15 @@ evidence:
 falsepositives:
   - "A reshard is running."
   - "Masters of different sizes, weighted on purpose."
+  - "The cluster was balanced by memory, with rcdoctor rebalance --by memory."
 references: ["redis/redis#2566", "redis/redis#4941"]
 fix:
   - title: "rebalance the slots evenly across the masters"
     risk: disruptive
     procedure: share-slots
   - advice:
-      - text: Rebalance the slots with redis-cli when traffic is low.
-        cli: --cluster rebalance {most} --cluster-use-empty-masters
-        optional: true
+      - text: Review the plan, and rebalance the slots when traffic is low.
+        rcdoctor: rebalance {most}
 cases:
   # The slots explain a lack of memory only if the smallest master uses clearly less.
   uneven_memory:

@@ -322,7 +322,7 @@ slots-unbalanced:
     redis-cli --cluster info。"
   fix:
     - 让每个主节点分得相同数量的槽
-    - 如果用 redis-cli 重新均衡槽，请选择流量较低的时段。
+    - 请先查看计划，并在流量较低的时段重新均衡槽。
   cases:
     small_share:
       message: "{least:node} 拥有 {least_slots:number} 个槽，均分应为 {share:number} 个"

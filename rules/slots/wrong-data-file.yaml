@@ -1,6 +1,7 @@
 title: A master was started with the data file of another master
 severity: critical
 basis: observation
+blocks: [save]
 data_loss: true
 for: cluster
 key: [node, other]
@@ -74,6 +75,8 @@ fix:
       - if: other
         on: other
         run: CONFIG GET dir
+      - if: not in files
+        rcdoctor: backup {node} backup-{node.port}
       - text: Disable failover in the affected shards. Otherwise, a replica with the wrong dataset would be promoted
           while its master is stopped, and would overwrite the restored data.
         on: node.shard

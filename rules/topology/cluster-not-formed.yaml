@@ -56,6 +56,8 @@ fix:
         if: with_keys
         on: addresses
         run: DBSIZE
+      - if: with_keys
+        rcdoctor: backup {addresses:words} backup-of-nodes
       - text: Check that the command lists every node of the future cluster, then create the cluster.
         if: [enough, not with_keys]
         on: all.seed

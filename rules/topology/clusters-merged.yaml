@@ -3,7 +3,7 @@ severity: critical
 basis: inferred_cause
 rests_on: masters that had the same slots without a failover between them
 data_loss: true
-blocks: [repairs]
+blocks: [repairs, save]
 for: cluster
 key: []
 subjects: []

@@ -41,6 +41,8 @@ fix:
       - text: Repair the cluster bus link between the two masters, which then resolve the collision themselves. If they
           claim the same slots, back up both first, because one of them will lose its keys.
         run: CLUSTER NODES
+      - if: not in files
+        rcdoctor: backup {node} backup-{node.port}
 cases:
   capture:
     basis: observation

@@ -41,3 +41,4 @@ fix:
       - text: The node still contains keys that clients cannot reach. Back them up before you give the node slots, make
           it a replica or remove it.
         if: keys
+        rcdoctor: backup {node} backup-{node.port}

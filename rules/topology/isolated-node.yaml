@@ -60,3 +60,4 @@ fix:
         run: CLUSTER MEET {living.host} {living.port}
       - text: Only an empty node can be added. Back up any keys that you need, empty the node and scan again.
         if: keys
+        rcdoctor: backup {node} backup-{node.port}

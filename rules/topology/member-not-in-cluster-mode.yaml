@@ -39,6 +39,8 @@ fix:
       - text: Check whether the server has accepted writes in standalone mode. Back up those keys, because they may be
           lost when the server rejoins.
         run: INFO keyspace
+      - if: not in files
+        rcdoctor: backup {node} backup-{node.port}
       - text: Enable cluster mode in the config file.
         config: cluster-enabled yes
       - text: After the backup, restart the server with that config file, in the directory that contains its nodes.conf.

@@ -832,8 +832,7 @@ too-few-masters:
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
     CLUSTER INFO 中的 cluster_size 为 1 或 2。"
   fix:
-    - 添加空节点，直到集群至少有三个主节点。NEW_NODE 是新节点的地址。
-    - 把槽分布到所有主节点上，包括空的主节点。
+    - 添加空节点，直到集群至少有三个主节点。请把 NEW_NODE 换成新节点的地址。
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: 可用区“{zone}”中有 {masters:number} 个主节点里的 {here} 个{entire}

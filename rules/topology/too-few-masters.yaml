@@ -27,8 +27,5 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Add empty nodes until the cluster has at least three masters. Set NEW_NODE to the address of a new node.
-        on: master
-        cli: --cluster add-node {NEW_NODE} {master}
-      - text: Spread the slots over all masters, including the empty ones.
-        rcdoctor: fix {master} --only topology/empty-master --apply
+      - text: Add empty nodes until the cluster has at least three masters. Replace NEW_NODE with a new node's address.
+        rcdoctor: rebalance {master} --add {NEW_NODE} --replicas 0 --apply

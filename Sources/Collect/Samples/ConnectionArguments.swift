@@ -79,8 +79,8 @@ package struct ConnectionArguments: Sendable {
 
     // MARK: - Commands of rcdoctor
 
-    /// The subcommands that take a single target, followed by nodes or a directory.
-    private static let subcommandsWithNodes: Set = ["backup", "drain", "failover", "ok-to-stop"]
+    /// The subcommands that take a single target, followed by nodes.
+    private static let subcommandsWithNodes: Set = ["drain", "failover", "ok-to-stop"]
 
     /// The target for a command that is about no particular node; empty if a name or an option selects the cluster.
     package var targetPlaceholder: [String] { cluster == nil && !selectsContainers ? ["HOST:PORT"] : [] }
@@ -102,7 +102,8 @@ package struct ConnectionArguments: Sendable {
         let rest = arguments.dropFirst(message.count)
         let operands = rest.prefix { !$0.hasPrefix("-") }
         // The last operand of these subcommands is never a target.
-        let candidates = Self.subcommandsWithNodes.contains(subcommand) ? operands.dropLast().prefix(1) : operands
+        var candidates = subcommand == "backup" ? operands.dropLast() : operands
+        if Self.subcommandsWithNodes.contains(subcommand) { candidates = operands.dropLast().prefix(1) }
         if let cluster {
             let targets = candidates.prefix(while: cluster.contains)
             // Any other target would examine something else than the name does.

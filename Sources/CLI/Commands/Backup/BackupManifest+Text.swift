@@ -27,14 +27,18 @@ extension BackupManifest {
 
         var text = table + "\n"
         if gaps.isEmpty {
-            text += paragraph(style.localized("The backup is complete. It has every write acknowledged before \(started)."))
+            text += paragraph(
+                style.localized("The backup is complete. It has every write acknowledged before \(started).")
+            )
         } else {
             text += paragraph(style.localized("The backup is INCOMPLETE."))
             text += gaps.map { TerminalText.paragraph(labels.applied(to: $0), indent: 2, width: style.width) }.joined()
         }
         if shards.count > 1 {
             text += paragraph(
-                style.localized("The shards were not saved at one point in time, so some may have later writes than others.")
+                style.localized(
+                    "The shards were not saved at one point in time, so some may have later writes than others."
+                )
             )
         }
         guard !gaps.isEmpty else { return text + "\n" + style.localized("To restore the keys:") + "\n    \(restore)\n" }

@@ -62,6 +62,16 @@ struct JournalRun {
         let state = try state(of: journal, mode: "--undo")
         if state.isUndoing, state.isAchieved { return reportNothingToUndo(in: journal) }
 
+        if case .rebalance(let request) = state.request.maintenance, !request.namedNodes.isEmpty {
+            throw RepairSession.refusal(
+                because: language.localized(
+                    """
+                    A change of members has no undo. If it was interrupted, finish it with rcdoctor fix --resume. Then \
+                    run rcdoctor rebalance with --add and --remove exchanged.
+                    """
+                )
+            )
+        }
         var includesRecovery = false
         if case .undo(let undo) = state.inverse.maintenance { includesRecovery = undo.includesRecovery }
         let warning = language.localized(

@@ -120,7 +120,9 @@ struct PlanRunner {
     /// Returns a function that prints each event of the repair.
     ///
     /// - Parameter earlierSteps: how many steps the journal had before this plan, whose steps are shown from 1.
-    private func eventPrinter(for plan: RepairPlan, in examination: Examination, after earlierSteps: Int) -> RepairRun.Report {
+    private func eventPrinter(for plan: RepairPlan, in examination: Examination, after earlierSteps: Int)
+        -> RepairRun.Report
+    {
         let labels = examination.diagnosis.labels
         let targetArguments = examination.arguments(of: "fix")
         let usesUnicode = printer.style.unicode
@@ -134,7 +136,9 @@ struct PlanRunner {
             }
             progressLine.end()
             var progress: String?
-            if case .done(_, let step, let elapsed, _) = event { progress = migration?.text(after: step, elapsed: elapsed) }
+            if case .done(_, let step, let elapsed, _) = event {
+                progress = migration?.text(after: step, elapsed: elapsed)
+            }
             let line = StepText.line(
                 event,
                 after: earlierSteps,

@@ -71,7 +71,10 @@ struct BalanceText {
             find it:
             """
         )
-        let command = examination.sample.commandLine.command("keys", arguments: examination.targets.map(ShellWord.quoted))
+        let command = examination.sample.commandLine.command(
+            "keys",
+            arguments: examination.targets.map(ShellWord.quoted)
+        )
         return "\n" + TerminalText.paragraph(text, indent: 2, width: style.width) + "    \(command)\n"
     }
 
@@ -92,12 +95,15 @@ extension RebalanceRequest {
     /// What is printed once the members and the slots are as requested.
     func result(in examination: Examination, style: TerminalStyle, hasChanged: Bool) -> String {
         var sentences = [
-            hasChanged ? style.localized("The rebalance is complete.") : style.localized("There is nothing to rebalance.")
+            hasChanged
+                ? style.localized("The rebalance is complete.") : style.localized("There is nothing to rebalance.")
         ]
         if let removed {
             let names = style.language.names(examination.diagnosis.labels[removed.nodes])
             sentences.append(
-                style.localized("The cluster does not include \(names). Remove these addresses from your clients, and stop the servers.")
+                style.localized(
+                    "The cluster does not include \(names). Remove these addresses from your clients, and stop the servers."
+                )
             )
         }
         let balance = BalanceText(after: [], in: examination, style: style)?.text ?? ""
@@ -106,7 +112,10 @@ extension RebalanceRequest {
         let line = examination.sample.commandLine
         let next = NextStep(
             style.localized("Check the settings of the new nodes, and that their replication links are up:"),
-            command: line.command("scan", arguments: examination.targets.prefix(1).map(ShellWord.quoted) + line.scopeOptions)
+            command: line.command(
+                "scan",
+                arguments: examination.targets.prefix(1).map(ShellWord.quoted) + line.scopeOptions
+            )
         )
         return text + next.text(style, labels: examination.diagnosis.labels)
     }

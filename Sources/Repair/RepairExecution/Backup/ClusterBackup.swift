@@ -166,7 +166,9 @@ package final class ClusterBackup: Sendable {
         progress(
             bytes == 0
                 ? language.localized("waiting for the servers to fork")
-                : language.localized("\(finished) of \(total, "shard") saved, \(Formatter.bytes(Int64(bytes))) received")
+                : language.localized(
+                    "\(finished) of \(total, "shard") saved, \(Formatter.bytes(Int64(bytes))) received"
+                )
         )
     }
 }

@@ -45,7 +45,9 @@ extension RestoreSource {
             }
             var source = try RestoreSource(parts, at: location, origin: manifest.cluster)
             if !manifest.gaps.isEmpty {
-                source.warnings.append(language.sentences([language.localized("The backup is INCOMPLETE.")] + manifest.gaps))
+                source.warnings.append(
+                    language.sentences([language.localized("The backup is INCOMPLETE.")] + manifest.gaps)
+                )
             }
             return source
         }

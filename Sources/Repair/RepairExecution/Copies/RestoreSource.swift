@@ -84,13 +84,17 @@ package struct RestoreSource: Sendable {
             }
         } catch let error as RDBError {
             throw JournalError(
-                language.localized("\(name) can't be read at byte \(error.offset). Check the file with redis-check-rdb.")
+                language.localized(
+                    "\(name) can't be read at byte \(error.offset). Check the file with redis-check-rdb."
+                )
             )
         } catch let error as FileError {
             throw JournalError(language.localized("\(name) can't be read: \(error)."))
         }
         if let expected = part.expectedKeys, expected != keys {
-            throw JournalError(language.localized("\(name) has \(keys, "key"), but its manifest lists \(expected.grouped)."))
+            throw JournalError(
+                language.localized("\(name) has \(keys, "key"), but its manifest lists \(expected.grouped).")
+            )
         }
         if reader.hasMoreData() {
             throw JournalError(

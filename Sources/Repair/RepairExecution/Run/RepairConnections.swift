@@ -282,7 +282,8 @@ actor RepairConnections {
     }
 
     /// Lends an authenticated connection that no lane shares, and closes it afterwards.
-    nonisolated func withOwnConnection(to node: NodeName, do work: (ServerConnection) async throws -> Void) async throws {
+    nonisolated func withOwnConnection(to node: NodeName, do work: (ServerConnection) async throws -> Void) async throws
+    {
         guard let endpoint = endpoints[node] else { throw RepairError.node(.notAnAddress(node)) }
         let deadline = clock.now + Self.defaultTimeout
         let connection = try await access.connect(to: endpoint, deadline: deadline)

@@ -186,7 +186,12 @@ struct KeyMigrator {
         connections.nodeTimeout + .seconds(10) + .milliseconds(batches.reduce(0) { $0 + $1.bytes / 2048 })
     }
 
-    private func migrateCommand(for batch: KeyBatch, login: [RESPCommand.Argument], pipelined: Int = 1, replace: Bool = false)
+    private func migrateCommand(
+        for batch: KeyBatch,
+        login: [RESPCommand.Argument],
+        pipelined: Int = 1,
+        replace: Bool = false
+    )
         -> RESPCommand
     {
         var arguments: [RESPCommand.Argument] = [

@@ -42,7 +42,9 @@ package struct BackupPlan: Sendable {
         }
 
         var transfers: [String: Int] = [:]
-        for master in masters.sorted(by: { ($0.servedSlots.min() ?? .max, $0.name) < ($1.servedSlots.min() ?? .max, $1.name) }) {
+        for master in masters.sorted(by: {
+            ($0.servedSlots.min() ?? .max, $0.name) < ($1.servedSlots.min() ?? .max, $1.name)
+        }) {
             func source(_ node: NodeSample) -> Source {
                 Source(node: node.name, host: memory.crowdedHost(of: node.name) ?? examination.host(of: node))
             }

@@ -103,7 +103,9 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// Plans the complete change; the plan is empty if everything is already as requested.
     ///
     /// - Throws: if the change is not safe now; the description has one obstacle on each line.
-    package func plan(in examination: Examination, towards goal: RepairGoal = RepairGoal()) throws(PlanningError) -> RepairPlan {
+    package func plan(in examination: Examination, towards goal: RepairGoal = RepairGoal()) throws(PlanningError)
+        -> RepairPlan
+    {
         var examination = examination
         examination.leasedNodes.subtract(namedNodes ?? [])
         let plan: RepairPlan
@@ -113,7 +115,10 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
         case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
         case .rebalance(let request):
-            plan = RepairPlan(maintenance: self, steps: try RebalancePlanner(request, goal: goal, in: examination).steps())
+            plan = RepairPlan(
+                maintenance: self,
+                steps: try RebalancePlanner(request, goal: goal, in: examination).steps()
+            )
         case .undo(let request): return try UndoPlanner.plan(request, in: examination)
         }
         let review = PlanReview(of: plan, in: examination)

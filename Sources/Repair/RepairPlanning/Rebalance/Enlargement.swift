@@ -52,7 +52,9 @@ struct Enlargement {
     var obstacles: [any Refusal] {
         guard let model = members.owners.first(where: { !members.isAdded($0) }) else { return [] }
         let newcomers = members.added.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
-        let links = pairs.flatMap { [($0.replica, $0.master), ($0.master, $0.replica)] }.filter { members.isAdded($0.0) }
+        let links = pairs.flatMap { [($0.replica, $0.master), ($0.master, $0.replica)] }.filter {
+            members.isAdded($0.0)
+        }
         return newcomers.compactMap { difference(of: $0, from: model) }
             + links.compactMap { examination.authentication?.check(.replication, from: $0.name, to: $1.name).refusal }
     }
@@ -88,7 +90,9 @@ struct Enlargement {
             guard let meet = examination.introduction(of: node, to: introducer) else {
                 throw PlanningError(RebalanceObstacle.noAddress(node.name, peer: introducer.name))
             }
-            meeting.append(builder.step(meet, on: introducer, title: language.localized("add \(node.name) to the cluster")))
+            meeting.append(
+                builder.step(meet, on: introducer, title: language.localized("add \(node.name) to the cluster"))
+            )
         }
         let observers = members.staying + members.owners.filter(members.isLeaving)
         meeting = meeting.checked(
@@ -112,8 +116,9 @@ struct Enlargement {
 
     /// Whether a node and the other members list each other.
     private func knowsAll(_ node: NodeSample, ids: [NodeID]) -> Bool {
-        ids.allSatisfy { node.nodes?[$0] != nil } && members.staying.allSatisfy { other in
-            node.id.map { other.nodes?[$0] != nil } == true
-        }
+        ids.allSatisfy { node.nodes?[$0] != nil }
+            && members.staying.allSatisfy { other in
+                node.id.map { other.nodes?[$0] != nil } == true
+            }
     }
 }

@@ -19,7 +19,12 @@ struct RebalancePlanner {
     private let sizes: SlotSizes
 
     /// - Parameter finding: the finding that the steps repair; nil for a request.
-    init(_ request: RebalanceRequest, goal: RepairGoal = RepairGoal(), for finding: Finding? = nil, in examination: Examination)
+    init(
+        _ request: RebalanceRequest,
+        goal: RepairGoal = RepairGoal(),
+        for finding: Finding? = nil,
+        in examination: Examination
+    )
         throws(PlanningError)
     {
         self.request = request
@@ -34,7 +39,12 @@ struct RebalancePlanner {
         members = try RebalanceMembers(request, in: examination)
         enlargement = Enlargement(members, replicas: request.replicas, in: examination)
         let origin = finding.map { StepOrigin.rule(id: $0.rule.id) } ?? .request(.rebalance)
-        builder = RebalanceSteps(origin: origin, finding: finding?.id ?? origin.label, members: members, examination: examination)
+        builder = RebalanceSteps(
+            origin: origin,
+            finding: finding?.id ?? origin.label,
+            members: members,
+            examination: examination
+        )
         sizes = examination.slotSizes ?? SlotSizes(estimatedFrom: members.owners)
     }
 
@@ -54,7 +64,9 @@ struct RebalancePlanner {
 
         var moves = transfers.flatMap { builder.moves(of: $0, sizes: sizes, masters: heirs) }
         if members.owners.count >= 3, heirs.count < 3, !moves.isEmpty {
-            let warning = examination.language.localized("with fewer than three masters, no replica is promoted automatically")
+            let warning = examination.language.localized(
+                "with fewer than three masters, no replica is promoted automatically"
+            )
             moves[0].impact.add(warning: warning)
         }
         let libraries = transfers.filter(\.target.servedSlots.isEmpty).flatMap(builder.libraries)
@@ -101,7 +113,9 @@ struct RebalancePlanner {
             }
         }
         let moved = transfers.reduce(SlotSet()) { $0.union($1.slots) }
-        let emptiesAll = members.owners.allSatisfy { !members.isLeaving($0) || $0.servedSlots.subtracting(moved).isEmpty }
+        let emptiesAll = members.owners.allSatisfy {
+            !members.isLeaving($0) || $0.servedSlots.subtracting(moved).isEmpty
+        }
         return emptiesAll ? transfers : nil
     }
 
@@ -109,7 +123,9 @@ struct RebalancePlanner {
         let emptied = members.owners.filter(members.isLeaving)
         let changesMasters = !emptied.isEmpty || heirs.contains(where: members.isAdded)
         guard request.measure != nil || request.namedNodes.isEmpty || changesMasters else { return [] }
-        if request.measure == .memory, let master = examination.slotSizes.map(\.unmeasuredMasters.first) ?? heirs.first?.name {
+        if request.measure == .memory,
+            let master = examination.slotSizes.map(\.unmeasuredMasters.first) ?? heirs.first?.name
+        {
             throw PlanningError(RebalanceObstacle.unmeasuredKeys(master))
         }
         let masters = heirs + emptied
@@ -119,7 +135,9 @@ struct RebalancePlanner {
             by: request.measure ?? .slots,
             bytes: sizes.bytes
         )
-        return balancer.transfers.map { SlotTransfer(source: masters[$0.from], target: masters[$0.to], slots: $0.slots) }
+        return balancer.transfers.map {
+            SlotTransfer(source: masters[$0.from], target: masters[$0.to], slots: $0.slots)
+        }
     }
 
     // MARK: - Obstacles
@@ -148,7 +166,8 @@ struct RebalancePlanner {
         }
         let busy = pending.isEmpty ? (try? examination.migratingNodes()) ?? [] : []
         let migrating = members.all.filter(\.isClusterMaster).first { master in
-            busy.contains(master.name) || master.nodes?.myself?.openSlots.contains { !pending.contains($0.slot) } == true
+            busy.contains(master.name)
+                || master.nodes?.myself?.openSlots.contains { !pending.contains($0.slot) } == true
         }
         return migrating.map { [RebalanceObstacle.otherMigration($0.name)] } ?? []
     }
@@ -173,7 +192,8 @@ struct RebalancePlanner {
                 peak = max(peak, growth)
             }
             if let shortage = servers[target.name]?.memoryShortage(for: peak, name: target.name) { return shortage }
-            let replicas = members.stayingReplicas(of: target) + enlargement.pairs.filter { $1.name == target.name }.map(\.replica)
+            let replicas =
+                members.stayingReplicas(of: target) + enlargement.pairs.filter { $1.name == target.name }.map(\.replica)
             return ([target] + replicas).lazy.compactMap { node in
                 memory.headroom(of: node).flatMap {
                     $0 < peak ? RebalanceObstacle.hostTooSmall(node.name, needed: peak, free: $0) : nil

@@ -23,7 +23,9 @@ struct RebalanceSteps {
         guard let masterID = master.id, let replicaID = replica.id else { return nil }
         let title = examination.language.localized("make the node a replica of \(master.name)")
         var step = step(.replicate(masterID), on: replica, title: title)
-        step.verification.checks = [Condition(replica.name, kind: .listsAsReplica(replica: replicaID, master: masterID))]
+        step.verification.checks = [
+            Condition(replica.name, kind: .listsAsReplica(replica: replicaID, master: masterID))
+        ]
         return step
     }
 

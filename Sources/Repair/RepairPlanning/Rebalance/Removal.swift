@@ -61,14 +61,19 @@ struct Removal {
         for node in leaving { steps += forget(node, after: enlargement) }
         // A node that still knew the cluster would keep replicating, and would sooner or later join again.
         for node in leaving where node.nodes?.nodes.count != 1 {
-            var step = builder.step(.reset(isHard: true), on: node, title: language.localized("make the node leave the cluster"))
+            var step = builder.step(
+                .reset(isHard: true),
+                on: node,
+                title: language.localized("make the node leave the cluster")
+            )
             step.verification.checks = members.staying.prefix(1).compactMap(\.id).map {
                 Condition(node.name, kind: .forgotten($0))
             }
             steps.append(step)
         }
         let title = language.localized("restore the setting")
-        return steps + migratingNodes.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+        return steps
+            + migratingNodes.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
     }
 
     private func forget(_ node: NodeSample, after enlargement: Enlargement) -> [RepairStep] {

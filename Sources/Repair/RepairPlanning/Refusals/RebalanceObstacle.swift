@@ -65,7 +65,9 @@ enum RebalanceObstacle: Refusal, Equatable {
                 """
             )
         case .unreachableNewNode(let node, let reason):
-            language.localized("rcdoctor could not examine \(node) (\(reason)). Start it with the passwords of the cluster.")
+            language.localized(
+                "rcdoctor could not examine \(node) (\(reason)). Start it with the passwords of the cluster."
+            )
         case .notInClusterMode(let node):
             language.localized("\(node) is not in cluster mode. Restart it with cluster-enabled yes.")
         case .noAddress(let node, let peer):
@@ -73,13 +75,19 @@ enum RebalanceObstacle: Refusal, Equatable {
         case .hasKeys(let node):
             language.localized("\(node) holds keys, and only an empty server can be added.")
         case .lacksPassword(let node):
-            language.localized("\(node) requires no password, unlike the cluster. Give it the passwords of the other nodes.")
+            language.localized(
+                "\(node) requires no password, unlike the cluster. Give it the passwords of the other nodes."
+            )
         case .lacksUsers(let node, let users):
-            language.localized("\(node) lacks these ACL users, whose clients it would reject: \(language.names(users)).")
+            language.localized(
+                "\(node) lacks these ACL users, whose clients it would reject: \(language.names(users))."
+            )
         case .lacksModules(let node, let modules):
             language.localized("\(node) lacks these modules of the cluster: \(language.names(modules)).")
         case .lacksAOF(let node):
-            language.localized("\(node) writes no AOF, unlike the other nodes. Set appendonly to yes in its config file.")
+            language.localized(
+                "\(node) writes no AOF, unlike the other nodes. Set appendonly to yes in its config file."
+            )
         }
     }
 }

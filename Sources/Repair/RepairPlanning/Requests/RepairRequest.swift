@@ -39,7 +39,10 @@ package struct RepairRequest: Sendable, Hashable {
         if maintenance?.isHandover == true, let rivals = goal.twoMasters(in: examination) {
             throw PlanningError(rivals)
         }
-        var plan = if let maintenance { try maintenance.plan(in: examination, towards: goal) } else { try repairs(in: examination) }
+        var plan =
+            if let maintenance { try maintenance.plan(in: examination, towards: goal) } else {
+                try repairs(in: examination)
+            }
         if maintenance == nil || maintenance?.isHandover == true { goal.complete(&plan, in: examination) }
         if !released.isEmpty, !plan.steps.isEmpty {
             let language = examination.language

@@ -71,7 +71,8 @@ struct SlotCheck: SafetyCheck {
         if move.kind == .keys, to.knows(move.source.id), !from.knows(move.target.id) {
             verdict.refuse(.slots(.differentClusters(source: source, target: target)))
         }
-        let keys = from.keys(in: move.slots) ?? state.slotSizes?.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
+        let keys =
+            from.keys(in: move.slots) ?? state.slotSizes?.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots {
             verdict.refuse(LinkCheck(state: state).formatIncompatibility(from: source, at: target))
         }
