@@ -42,6 +42,13 @@ import Testing
         #expect(result(Self.thirds + [SlotSet()], by: .slots, bytes: bytes).owned[0].contains(5460))
     }
 
+    @Test("empty slots between the others don't fragment the slot map")
+    func ranges() {
+        let bytes = (0..<HashSlot.count).map { $0.isMultiple(of: 3) ? 100 : 0 }
+        let after = result(Self.thirds + [SlotSet()], by: .memory, bytes: bytes).owned
+        #expect(after.flatMap(\.ranges).count < 12)
+    }
+
     @Test("a balance by memory moves no empty slot, and nothing for a small gain")
     func fewMoves() {
         var bytes = Self.noBytes

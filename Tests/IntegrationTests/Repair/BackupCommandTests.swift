@@ -47,11 +47,8 @@ extension RealClusters {
             defer { certificates.directory.remove() }
             // rcdoctor and the servers use TLS. The test's own clients use the plain port, through the same slot map.
             let tls = ["--tls", "--cacert", certificates.authority, "--user", "operator"]
-            let ports = try Ports.claim(12)
-            var free = ports[...]
             func secure(_ nodes: [TestServer], granting rules: [String]) throws -> [String] {
-                try nodes.flatMap { node -> [String] in
-                    let port = free.removeFirst()
+                try zip(nodes, Ports.claim(nodes.count)).flatMap { node, port -> [String] in
                     let settings = [
                         ("tls-cert-file", certificates.certificate), ("tls-key-file", certificates.key),
                         ("tls-ca-cert-file", certificates.authority), ("tls-auth-clients", "no"),
@@ -59,7 +56,7 @@ extension RealClusters {
                     ]
                     for (name, value) in settings { try node.execute("CONFIG", "SET", name, value) }
                     try node.askAll([["ACL", "SETUSER", "operator", "on", ">secret"] + rules])
-                    return ["--remap", "\(node.name)=127.0.0.1:\(port)"]
+                    return ["--map", "\(node.name)=127.0.0.1:\(port)"]
                 }
             }
 
@@ -75,7 +72,7 @@ extension RealClusters {
                     try await wait(for: "the first writes") { writer.acknowledged.count > 200 }
                     let earlier = writer.acknowledged
                     let run = try await cluster.doctor(
-                        ["backup", cluster[0].name, path] + tls + routes,
+                        ["backup"] + cluster.names + [path] + tls + routes,
                         password: "secret"
                     )
                     try #require(run.exit == 0, "\(run.text)")
@@ -86,7 +83,7 @@ extension RealClusters {
 
                 func restore(into servers: [TestServer]) async throws {
                     let routes = try secure(servers, granting: ["+@all", "~*"])
-                    let arguments = ["fix", servers[0].name, "--restore", path, "--yes"]
+                    let arguments = ["fix"] + servers.map(\.name) + ["--restore", path, "--yes"]
                     let run = try await cluster.doctor(arguments + tls + routes, password: "secret")
                     try #require(run.exit == 0, "\(run.text)")
                     #expect(try RoutingWriter.missing(earlier, at: servers[0]) == [])
@@ -120,6 +117,63 @@ extension RealClusters {
                 #expect(again.exit == 3)
                 #expect(again.errors.contains("is not empty"))
                 #expect(try await group.doctor("fix", "--restore", path).output.contains("0 missing, 100 equal"))
+            }
+        }
+
+        @Test("a replica that differs from its master is not the source, and one with the only data is a gap")
+        func divergedReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].writeKeys(count: 100, prefix: "key", replicas: 1)
+                try group[1].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "key1", "other"]])
+                let run = try await group.doctor("backup", group[1].name, group.directory.file("one"), "--json")
+                #expect(run.output.contains(#""source" : "\#(group[0].name)""#), "\(run.text)")
+
+                try group[1].execute("CONFIG", "SET", "masterauth", "outdated")
+                group[0].kill()
+                for name in ["dump.rdb", "appendonlydir"] {
+                    try? FileManager.default.removeItem(atPath: group[0].directory.file(name))
+                }
+                try await group[0].start()
+                let empty = try await group.doctor("backup", group[1].name, group.directory.file("two"))
+                #expect(empty.exit == 2, "\(empty.text)")
+                #expect(empty.output.contains("has writes that its master lacks"))
+            }
+        }
+
+        @Test("a restore that would evict keys writes none, although its values are small when compressed")
+        func noRoom() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].writeKeys(count: 900, prefix: "key", size: 4000)
+                let path = group.directory.file("backup")
+                try #require(try await group.doctor("backup", group[0].name, path).exit == 0)
+                try group[0].askAll([
+                    ["FLUSHALL"], ["CONFIG", "SET", "maxmemory", "4mb"],
+                    ["CONFIG", "SET", "maxmemory-policy", "allkeys-lru"],
+                ])
+                let run = try await group.doctor("fix", group[0].name, "--restore", path, "--yes")
+                #expect(run.errors.contains("has no room"), "\(run.text)")
+                #expect(try group[0].keyCount() == 0)
+            }
+        }
+
+        @Test("a Sentinel does not take the backup of a master for a replica")
+        func noGhostReplica() async throws {
+            try await TestServer.with(settings: ["rdb-key-save-delay 100000", "repl-diskless-sync-delay 0"]) { master in
+                try master.writeKeys(count: 1000, prefix: "key")
+                try await TestCluster.withShared { cluster in
+                    let running = try cluster.startDoctor(["backup", master.name, cluster.directory.file("backup")])
+                    try await wait(for: "the fork") { try master.info("rdb_bgsave_in_progress") == "1" }
+                    try await TestServer.withSentinel(monitoring: master) { sentinel in
+                        func field(_ name: String) throws -> String? {
+                            try sentinel.ask("SENTINEL", "MASTER", "main")[name]?.string
+                        }
+                        try await wait(for: "the master's INFO") { try field("runid")?.isEmpty == false }
+                        #expect(try field("num-slaves") == "0")
+                    }
+                    #expect(try master.info("connected_slaves") == "1")
+                    running.process.signal(SIGINT)
+                    _ = try await running.end()
+                }
             }
         }
 

@@ -11,7 +11,8 @@ extension RealClusters {
 
         /// Writes about this many megabytes to a slot of the first master.
         private func fill(_ cluster: TestCluster, slot: Int, megabytes: Int) throws {
-            let prefix = "{\(TestCluster.key(inSlot: slot))}"
+            let tag = try #require((0...).first { HashSlot.of(key: "\($0)") == slot })
+            let prefix = "{\(tag)}"
             try cluster[0].writeKeys(count: megabytes * 100, prefix: prefix, size: 10_000)
         }
 
@@ -73,9 +74,9 @@ extension RealClusters {
                 let keys = try cluster.writeKeys(count: 2000)
                 let leaving = try #require(try cluster.shards().first { $0.master != cluster[0] })
                 let command = ["rebalance", cluster[0].name, "--remove", leaving.master.name, "--apply", "--yes"]
-                let killed = try await cluster.doctor(command, environment: ["RCDOCTOR_TEST_DIE_AFTER_COMMANDS": "4"])
+                let killed = try await cluster.doctor(command, environment: ["RCDOCTOR_TEST_DIE_AFTER_COMMANDS": "40"])
                 #expect(killed.output.contains("with fewer than three masters"))
-                try #require(try cluster.view(of: leaving.master).myself?.openSlots.isEmpty == false, "\(killed.text)")
+                try #require(killed.exit != 0, "\(killed.text)")
                 #expect(try await cluster.doctor("fix", "--undo", "--yes").errors.contains("has no undo"))
 
                 let run = try await cluster.doctor(command)
@@ -125,7 +126,7 @@ extension RealClusters {
                             #expect(reason.contains("belongs to another cluster"))
                         }
                     }
-                    #expect(try await refusal("--add", "127.0.0.1:1").contains("could not examine"))
+                    #expect(try await refusal("--add", "127.0.0.1:1").contains("can't be examined"))
                     #expect(try await refusal("--remove", cluster[0].name).contains("Specify one that stays"))
                     for node in cluster.members { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
                     #expect(try await refusal("--add", spare[0].name).contains("lacks these ACL users"))

@@ -48,7 +48,7 @@ struct RestoreRun {
         if !isComplete || now.needsRestore { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
-    /// - Returns: the examination of the target, and whether no key was skipped.
+    /// - Returns: the examination of the target, and whether no key was skipped or missing from the backup.
     private func restore(_ path: String, to named: [Endpoint]) async throws -> (
         examination: Examination, isComplete: Bool
     ) {
@@ -71,7 +71,7 @@ struct RestoreRun {
             } else {
                 BackupRecords().markSkippedKeys(in: path, slots: slots, prefix: unusedPrefix, in: examination)
             }
-            return (examination, isComplete)
+            return (examination, isComplete && !file.hasGaps)
         } catch let error as JournalError {
             throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
         } catch let error as RepairError {
@@ -110,15 +110,27 @@ struct RestoreRun {
     private func run(_ restore: BackupRestore, of path: String, on examination: Examination) async throws -> Bool {
         let planned = try await restore.compare()
         let name = examination.targets.joined(separator: " ")
-        let different = planned.different + planned.prefixed
+        let libraries = planned.libraryCounts
+        let different = planned.different + planned.prefixed - libraries.different
         Output.result(
             language.localized(
                 """
-                Keys in the backup, compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \
-                \(different) different, \(planned.expired) expired.\n
+                Keys in the backup, compared with \(name): \(planned.missing - libraries.missing) missing, \
+                \(planned.equal - libraries.equal) equal, \(different) different, \(planned.expired) expired.\n
                 """
             )
         )
+        if libraries != (0, 0, 0) {
+            Output.result(
+                language.localized(
+                    """
+                    Function libraries, counted on each master: \(libraries.missing) missing, \(libraries.equal) equal, \
+                    \(libraries.different) different.\n
+                    """
+                )
+            )
+        }
+        try await restore.requireRoom(for: planned)
         guard let request = restore.confirmationRequest(for: planned) else {
             reportConflicts(planned, of: path, in: examination)
             return planned.different == 0

@@ -38,10 +38,13 @@ struct BalanceText {
             let after = slotsAfterwards(of: master)
             let used = master.info?.integer("used_memory") ?? 0
             let usedAfter = max(0, used.minus(sizes.bytes(in: before)).plus(sizes.bytes(in: after)))
+            // The slots were measured before the first step, so the totals come from the latest scan.
+            let keys = master.info?.databases.values.reduce(0) { $0.plus($1) } ?? 0
+            let keysAfter = after.isEmpty ? 0 : max(0, keys.minus(sizes.keys(in: before)).plus(sizes.keys(in: after)))
             return [
                 examination.diagnosis.labels[master.name],
                 change(before.count.grouped, to: after.count.grouped),
-                change(sizes.keys(in: before).grouped, to: sizes.keys(in: after).grouped),
+                change(keys.grouped, to: keysAfter.grouped),
                 change(size(used), to: size(usedAfter)),
             ]
         }

@@ -50,6 +50,9 @@ struct RebalanceCommand: MaintenanceCommand {
 
     func validate(operands: [String]) throws {
         if replicas != nil, add.isEmpty { throw CommandError(.usage, "--replicas needs --add") }
+        if let port = add.flatMap({ $0.split(separator: ",") }).first(where: { Int($0) != nil }) {
+            throw CommandError(.usage, "--add needs HOST:PORT instead of \(port)")
+        }
         // In a list with spaces, all names but the first would be taken for targets.
         if arguments.count > 1, !(add + remove).isEmpty {
             let usage = "rcdoctor rebalance HOST:PORT --add NODE,... --remove NODE,..."

@@ -22,6 +22,7 @@ package struct LogSummary: Sendable {
     private var messageCache: [String: LogMessage] = [:]
     /// The last warning of the server itself, not of its children.
     private var lastWarning: LogRecord?
+    private var previousText = ""
     private var state = LogState()
     private var requests = LogRequests()
     private var warningGroups = LogWarnings()
@@ -85,9 +86,10 @@ package struct LogSummary: Sendable {
             message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .fatalError)
         }
         // Valkey 9.1.0 logs the same line for each slot of an atomic migration, whose keys are safe on the target.
-        if message.kind == .slotKeysDeleted, let export = kinds[.slotsExported], number - export.line <= 3 {
+        if message.kind == .slotKeysDeleted, followsExport(line: number) {
             message = LogMessage(line.message, kind: .slotsExported)
         }
+        previousText = line.message
         let record = LogRecord(
             message: message,
             line: number,
@@ -110,6 +112,13 @@ package struct LogSummary: Sendable {
         let message = LogMessage(text)
         if messageCache.count < 4096 { messageCache[text] = message }
         return message
+    }
+
+    private func followsExport(line: Int) -> Bool {
+        if let export = kinds[.slotsExported], line - export.line <= 3 { return true }
+        // A server cuts its messages at 1 kB, so a long list of slots hides the result of the export.
+        return previousText.hasPrefix("Slot migration {") && previousText.contains("operation: export")
+            && !previousText.contains("}")
     }
 
     private mutating func add(_ record: LogRecord) {

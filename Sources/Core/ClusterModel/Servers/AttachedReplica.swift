@@ -16,7 +16,8 @@ package struct AttachedReplica: Sendable, Hashable {
             guard let (key, value) = part.cut(atFirst: UInt8(ascii: "=")) else { continue }
             switch key.text {
             case "ip": ip = value.text
-            case "port": port = value.integer() ?? 0
+            // `rcdoctor backup` announces -1.
+            case "port": port = max(0, value.integer() ?? 0)
             case "state": state = value.text
             case "offset": offset = value.integer()
             case "lag": lag = value.integer()

@@ -61,7 +61,7 @@ package struct DataCopy: Sendable {
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since startup; a replica counts those of its master.
         var flushes: Int
-        var isWritableReplica: Bool
+        package var isWritableReplica: Bool
         /// The server is a replica that has not reached a master since it started or was demoted.
         package var hasNeverSynced: Bool
 

@@ -20,6 +20,19 @@ package enum DumpPayload {
         payload.suffix(10).prefix(2).reversed().reduce(0) { $0 << 8 | Int($1) }
     }
 
+    /// An estimate of the memory that the value takes once it is restored, which compression may hide.
+    package static func memory(of payload: [UInt8]) -> Int {
+        // A file with this value, under an empty name.
+        let magic = (isValkey(payload) ? "VALKEY" : "REDIS0") + String(String(1000 + version(of: payload)).suffix(3))
+        let file = Array(magic.utf8) + payload.prefix(1) + [0] + payload.dropFirst()
+        do {
+            var reader = try RDBReader(bufferSize: 1024, source: RDBReader.source(file))
+            return max(payload.count, try reader.next()?.bytes ?? 0)
+        } catch {
+            return 2 * payload.count
+        }
+    }
+
     /// The types that Redis and Valkey share, by the RDB version from which all supported servers know them.
     private static let firstVersions: [(lastType: UInt8, version: Int)] = [(15, 9), (19, 10), (21, 11)]
 

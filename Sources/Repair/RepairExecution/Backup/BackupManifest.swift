@@ -34,6 +34,8 @@ package struct BackupManifest: Codable, Sendable {
     package let finished: String
     package let cluster: ClusterIdentity
     package let shards: [Shard]
+    /// The slots whose keys may be in any file, because they may have been migrating; nil if there are none.
+    let unsettledSlots: SlotSet?
     /// Why keys may be missing, as sentences; empty for a complete backup.
     package let gaps: [String]
 

@@ -58,13 +58,18 @@ package final class ClusterBackup: Sendable {
 
         let (shards, failures) = await fetchAll(jobs)
         gaps += failures
-        gaps += await jobs.concurrentMap { [connections] job -> BackupObstacle? in
-            let master = job.shard.master
-            guard let slots = job.start.slots else { return nil }
-            if slots.isMigrating { return .migratingSlots(master) }
-            let isUnchanged = await MasterState(master, connections)?.slots == slots && slots.owned == job.shard.slots
-            return isUnchanged ? nil : .changedSlots(master)
-        }.compactMap(\.self)
+        var unsettled = SlotSet()
+        let ends = await jobs.concurrentMap { [connections] in await MasterState($0.shard.master, connections)?.slots }
+        for (job, end) in zip(jobs, ends) {
+            guard let start = job.start.slots else { continue }
+            if end != start || start.owned != job.shard.slots {
+                gaps.append(.changedSlots(job.shard.master))
+                unsettled.formUnion(job.shard.slots)
+            } else if !start.open.isEmpty {
+                gaps.append(.migratingSlots(job.shard.master))
+            }
+            unsettled.formUnion(start.open)
+        }
         await connections.close()
         return BackupManifest(
             tool: tool,
@@ -72,6 +77,7 @@ package final class ClusterBackup: Sendable {
             finished: Date.now.formatted(.iso8601),
             cluster: cluster,
             shards: jobs.compactMap { shards[$0.file] },
+            unsettledSlots: unsettled.isEmpty ? nil : unsettled,
             gaps: gaps.map(\.description)
         )
     }
@@ -114,7 +120,8 @@ package final class ClusterBackup: Sendable {
             let reason = "its RDB file can't be read at byte \(error.offset)."
             job.shard.obstacles.append(.failedTransfer(node, reason: reason))
         } catch {
-            job.shard.obstacles.append(.failedTransfer(node, reason: "\(SystemReason.describing(error))."))
+            let reason = SystemReason.describing(error)
+            job.shard.obstacles.append(.failedTransfer(node, reason: reason.hasSuffix(".") ? reason : reason + "."))
         }
         unlink(directory.unfinishedPath(of: job.file))
         return nil
@@ -129,7 +136,7 @@ package final class ClusterBackup: Sendable {
         }
         var download = try SnapshotDownload(to: directory.unfinishedPath(of: job.file))
         try await connections.withOwnConnection(to: node) { connection in
-            try await download.run(from: node, over: connection) { bytes in
+            try await download.run(from: node, version: connections.versions[node], over: connection) { bytes in
                 transferred.withLock { $0.bytes[job.file] = bytes }
                 report(total: total)
             }
@@ -178,7 +185,7 @@ private struct MasterState: Sendable {
     /// Any migration changes one of these values, even if the slot returns to its master.
     struct Slots: Equatable {
         let owned: SlotSet
-        let isMigrating: Bool
+        let open: SlotSet
         let configEpoch: Int64?
         let migrateCalls: Int?
     }
@@ -202,7 +209,7 @@ private struct MasterState: Sendable {
         slots = replies[2].string.flatMap { ClusterNodes.parse($0).myself }.map {
             Slots(
                 owned: $0.slots,
-                isMigrating: !$0.openSlots.isEmpty,
+                open: SlotSet(slots: $0.openSlots.map(\.slot)),
                 configEpoch: $0.configEpoch,
                 migrateCalls: migrations.flatMap { InfoPairs($0).integer("calls") }
             )

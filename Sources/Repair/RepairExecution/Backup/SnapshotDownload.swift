@@ -26,11 +26,23 @@ struct SnapshotDownload {
     }
 
     /// - Parameter progress: called with the number of bytes that have arrived.
-    mutating func run(from node: NodeName, over connection: ServerConnection, progress: (Int) -> Void) async throws {
+    mutating func run(
+        from node: NodeName,
+        version: ServerVersion?,
+        over connection: ServerConnection,
+        progress: (Int) -> Void
+    ) async throws {
         // Without rdb-only, the server would buffer all later writes for this connection.
-        let options = RESPCommand("REPLCONF", "capa", "eof", "rdb-only", "1")
+        var options = [RESPCommand("REPLCONF", "capa", "eof", "rdb-only", "1")]
+        // A Sentinel would list this connection as a replica for ever, unless its port is invalid.
+        options.append(RESPCommand("REPLCONF", "listening-port", "-1"))
+        // Valkey 9.1 sends RDB version 11 to an unknown replica, and fails at a hash field with a TTL.
+        if let version, version.flavour == .valkey, version.major >= 9 {
+            let number = "\(version.major).\(version.minor).\(version.patch)"
+            options.append(RESPCommand("REPLCONF", "version", .text(number)))
+        }
         let deadline = connection.clock.now + RepairConnections.defaultTimeout
-        if let error = try await connection.send([options], deadline: deadline, permission: .repair).first?.error {
+        if let error = try await connection.send(options, deadline: deadline, permission: .repair).first?.error {
             throw BackupError.syncRefused(node, reply: error.description)
         }
         try await connection.stream(RESPCommand("PSYNC", "?", "-1"), silence: Self.silenceLimit) { chunk in

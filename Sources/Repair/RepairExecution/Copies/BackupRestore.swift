@@ -26,6 +26,10 @@ package struct BackupRestore: Sendable {
         /// Keys that exist with a different value and can be restored under their prefixed name.
         package var prefixed = 0
         package var expired = 0
+        /// The libraries among the counts above.
+        package fileprivate(set) var libraryCounts = (missing: 0, equal: 0, different: 0)
+        /// The memory that the missing keys need on each master.
+        fileprivate var missingBytes: [NodeName: Int] = [:]
         /// The masters that hold the keys counted in `different`.
         package var differingNodes: Set<NodeName> = []
         /// The masters that the keys belong to.
@@ -38,10 +42,10 @@ package struct BackupRestore: Sendable {
         fileprivate var libraries: [(node: NodeName, code: [UInt8], present: [UInt8]?)] = []
     }
 
-    /// Counts of keys and libraries.
     package struct Outcome: Sendable {
+        /// The number of keys, without libraries.
         package var restored = 0
-        /// The number that were skipped because they changed after the comparison.
+        /// The number of keys and libraries that were skipped because they changed after the comparison.
         package var skipped = 0
     }
 
@@ -67,6 +71,8 @@ package struct BackupRestore: Sendable {
     private let file: RestoreSource
     private let conflict: Conflict
     private let slots: SlotSet?
+    /// The masters that have a maxmemory, with their number of evicted keys at the time of the scan.
+    private let evictions: [NodeName: Int]
 
     /// - Parameter slots: limits the restore to the keys of these slots, without functions.
     package init(
@@ -82,6 +88,9 @@ package struct BackupRestore: Sendable {
         connections = RepairConnections(access: access, examination: examination)
         cluster = ClusterIdentity(examination)
         masters = Self.masters(in: examination)
+        evictions = examination.servers.filter { $0.info?.isPositive("maxmemory") == true }.reduce(into: [:]) {
+            $0[$1.name] = $1.info?.integer("evicted_keys") ?? 0
+        }
     }
 
     private static func masters(in examination: Examination) -> [NodeName: SlotSet] {
@@ -120,6 +129,7 @@ package struct BackupRestore: Sendable {
                     tally.differingNodes.insert(node)
                 }
                 if state.relation == .missing, !state.isPrefixed {
+                    tally.missingBytes[node] = tally.missingBytes[node, default: 0].plus(memory(of: key, at: node))
                     tally.missingPositions.insert(contentsOf: number..<number + 1)
                 } else if state.relation != .equal, state.relation != .different || conflict == .replace {
                     tally.states[number] = state
@@ -130,9 +140,14 @@ package struct BackupRestore: Sendable {
             for node in masters.keys {
                 let present = try await library(like: code, at: node)
                 switch present {
-                case code: tally.equal += 1
-                case nil: tally.missing += 1
+                case code:
+                    tally.equal += 1
+                    tally.libraryCounts.equal += 1
+                case nil:
+                    tally.missing += 1
+                    tally.libraryCounts.missing += 1
                 default:
+                    tally.libraryCounts.different += 1
                     tally.different += 1
                     tally.differingNodes.insert(node)
                 }
@@ -142,6 +157,11 @@ package struct BackupRestore: Sendable {
             }
         }
         return tally
+    }
+
+    /// Throws if the missing keys don't fit below the maxmemory of their masters.
+    package func requireRoom(for planned: Tally) async throws {
+        for (node, bytes) in planned.missingBytes { try await connections.requireRoom(for: bytes, at: node) }
     }
 
     /// Writes the keys that are unchanged since `compare`, and backs up a master before replacing any of its keys.
@@ -160,7 +180,12 @@ package struct BackupRestore: Sendable {
         entry.step = 1
         entry.run = "RESTORE the keys of \(file.location)"
         try journal.append(entry)
-        let outcome = try await write(planned)
+        var outcome = Outcome()
+        do {
+            try await write(planned, counting: &outcome)
+        } catch let error as RepairError {
+            throw RepairError.backup(.restoreStopped(restoredKeys: outcome.restored, cause: error))
+        }
         entry.event = .done
         for line in [entry, journal.entry(.finished)] { try journal.append(line) }
         for node in planned.nodes.sorted() where isComplete(planned, outcome: outcome) {
@@ -241,9 +266,14 @@ package struct BackupRestore: Sendable {
     private func place(of key: BackupFile.Key) throws -> Place {
         let slot = HashSlot.of(key: key.name)
         guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
-            throw RepairError.backup(.slotsWithoutOwner)
+            throw RepairError.backup(masters.isEmpty ? .noSingleMaster : .slotsWithoutOwner)
         }
         return Place(node: owner.key, database: key.database)
+    }
+
+    /// The memory that a key will take; 0 on a master without a limit, where it does not matter.
+    private func memory(of key: BackupFile.Key, at node: NodeName) -> Int {
+        evictions[node] == nil ? 0 : DumpPayload.memory(of: key.payload).plus(key.name.count)
     }
 
     /// Throws if the key's master is known to reject its payload, which RESTORE would show only after other writes.
@@ -256,13 +286,22 @@ package struct BackupRestore: Sendable {
 
     /// Throws for any error but BUSYKEY, also within a transaction.
     private func send(_ commands: [RESPCommand], to place: Place) async throws -> [RESPValue] {
-        let replies = try await connections.sendAll(
-            commands,
-            to: place.node,
-            lane: .backup,
-            database: place.database,
-            within: .seconds(120)
-        )
+        let replies: [RESPValue]
+        do {
+            replies = try await connections.sendAll(
+                commands,
+                to: place.node,
+                lane: .backup,
+                database: place.database,
+                within: .seconds(120)
+            )
+        } catch {
+            // A connection begins with SELECT.
+            guard place.database != 0, case .node(.rejected(_, _, let reply)) = error, reply.code == "ERR" else {
+                throw error
+            }
+            throw RepairError.backup(.missingDatabase(place.node, database: place.database))
+        }
         for (command, reply) in zip(commands, replies) {
             guard let error = reply.error ?? reply.array?.first?.error, error.kind != .keyExists else { continue }
             throw RepairError.node(.rejected(place.node, command: command.name, reply: error))
@@ -305,8 +344,7 @@ package struct BackupRestore: Sendable {
 
     // MARK: - Writing
 
-    private func write(_ planned: Tally) async throws -> Outcome {
-        var outcome = Outcome()
+    private func write(_ planned: Tally, counting outcome: inout Outcome) async throws {
         func count(isRestored: Bool) { if isRestored { outcome.restored += 1 } else { outcome.skipped += 1 } }
         _ = try await forEachBatch { batch in
             let wanted = batch.compactMap { number, key in
@@ -315,7 +353,8 @@ package struct BackupRestore: Sendable {
                 return state.map { (key: $0.isPrefixed ? prefixed(key) : key, shown: $0) }
             }
             for (place, entries) in try Dictionary(grouping: wanted, by: { try self.place(of: $0.key) }) {
-                let bytes = entries.reduce(0) { $0 + 2 * ($1.key.name.count + $1.key.payload.count) }
+                // The payloads are in the master's input buffer at the same time.
+                let bytes = entries.reduce(0) { $0.plus(memory(of: $1.key, at: place.node)).plus($1.key.payload.count) }
                 try await connections.requireRoom(for: bytes, at: place.node)
                 // Without REPLACE the server itself refuses a key that has been written since.
                 let missing = entries.filter { $0.shown.relation == .missing }.map { $0.key.restoreCommand() }
@@ -327,6 +366,10 @@ package struct BackupRestore: Sendable {
                 }
             }
         }
+        for (node, before) in evictions where planned.nodes.contains(node) && outcome.restored > 0 {
+            let evicted = try await connections.info("stats", of: node).integer("evicted_keys") ?? before
+            if evicted > before { throw RepairError.backup(.evictedKeys(node, count: evicted - before)) }
+        }
         for (node, code, present) in planned.libraries {
             let isUnchanged = try await library(like: code, at: node) == present
             let load = RESPCommand(
@@ -334,9 +377,8 @@ package struct BackupRestore: Sendable {
                 arguments: ["LOAD"] + (present == nil ? [] : ["REPLACE"]) + [.bytes(code)]
             )
             if isUnchanged { _ = try await send([load], to: Place(node: node, database: 0)) }
-            count(isRestored: isUnchanged)
+            if !isUnchanged { outcome.skipped += 1 }
         }
-        return outcome
     }
 
     /// Replaces a key in a transaction of its own, unless it has changed since the comparison.

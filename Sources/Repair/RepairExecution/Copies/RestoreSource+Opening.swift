@@ -21,8 +21,10 @@ extension RestoreSource {
         if let files = try SavedDataFiles(location: location, access: access) {
             return try await copy(files, from: location, executable: executable)
         }
-        if let names = try? FileManager.default.contentsOfDirectory(atPath: location) {
-            return try directory(location, with: names.sorted())
+        let isManifest = FilePath.name(of: location) == BackupManifest.name
+        let parent = isManifest ? (location.contains("/") ? FilePath.directory(of: location) : ".") : location
+        if let names = try? FileManager.default.contentsOfDirectory(atPath: parent) {
+            return try directory(parent, with: names.sorted())
         }
         let head: Data?
         do {
@@ -39,12 +41,15 @@ extension RestoreSource {
         let prefix = location.hasSuffix("/") ? location : location + "/"
         if names.contains(BackupManifest.name) {
             let manifest = try BackupManifest.read(in: location)
-            // While a slot migrates, its keys are also on a master that does not own it.
+            // The keys of a slot that was migrating, or whose owner was not saved, may be on any master.
+            let unowned = manifest.shards.reduce(SlotSet.all) { $0.subtracting($1.slots) }
+            let shared = unowned.union(manifest.unsettledSlots ?? SlotSet())
             let parts = manifest.shards.map {
-                Part(path: prefix + $0.file, slots: manifest.gaps.isEmpty ? $0.slots : .all, expectedKeys: $0.keys)
+                Part(path: prefix + $0.file, slots: $0.slots.union(shared), sharedSlots: shared, expectedKeys: $0.keys)
             }
             var source = try RestoreSource(parts, at: location, origin: manifest.cluster)
-            if !manifest.gaps.isEmpty {
+            source.hasGaps = !manifest.gaps.isEmpty
+            if source.hasGaps {
                 source.warnings.append(
                     language.sentences([language.localized("The backup is INCOMPLETE.")] + manifest.gaps)
                 )

@@ -10,6 +10,8 @@ package struct RestoreSource: Sendable {
     struct Part: Sendable {
         let path: String
         var slots = SlotSet.all
+        /// Those of `slots` in which other files may have keys too.
+        var sharedSlots = SlotSet()
         /// How many keys a manifest lists for the file.
         var expectedKeys: Int?
     }
@@ -27,6 +29,8 @@ package struct RestoreSource: Sendable {
     private(set) var libraries: [[UInt8]] = []
     /// What the operator should know about keys that the restore can't include.
     package var warnings: [String] = []
+    /// Whether the manifest says that keys may be missing.
+    package var hasGaps = false
     /// The directory of a temporary file, which is removed with the last copy of this value.
     var scratchDirectory: ScratchDirectory?
     private let contents: Contents
@@ -53,7 +57,7 @@ package struct RestoreSource: Sendable {
         contents = .snapshots(parts)
         var restoredSlots = SlotSet()
         for part in parts {
-            let slots = try check(part)
+            let slots = try check(part).subtracting(part.sharedSlots)
             guard restoredSlots.intersection(slots).isEmpty else {
                 throw JournalError(
                     Language.current.localized(

@@ -7,6 +7,10 @@ import Rules
 package enum BackupError: Error {
     case restoreInterrupted
     case slotsWithoutOwner
+    case noSingleMaster
+    case evictedKeys(NodeName, count: Int)
+    case missingDatabase(NodeName, database: Int)
+    case restoreStopped(restoredKeys: Int, cause: RepairError)
     case directoryNotCreated(any Error)
     case diskFull(directory: String, neededBytes: Int, freeBytes: Int)
     case fileNotCreated(path: String, error: any Error)
@@ -32,6 +36,15 @@ extension BackupError: CustomStringConvertible {
             "the restore was interrupted. Run the command again to restore the remaining keys"
         case .slotsWithoutOwner:
             "some of these keys are in slots that have no single owner. Repair the cluster first"
+        case .evictedKeys(let node, let count):
+            "\(node) has evicted \(count.plural("key")) meanwhile. Raise its maxmemory"
+        case .noSingleMaster:
+            "the target has no running master, or several. Specify the master, or run rcdoctor fix first"
+        case .missingDatabase(let node, let database):
+            "some keys are in database \(database), which \(node) does not have. Restore them to a server that has "
+                + "that database. Nothing was changed"
+        case .restoreStopped(let restoredKeys, let cause):
+            "the restore stopped after \(restoredKeys.plural("key")), and can be repeated for the others: \(cause)"
         case .directoryNotCreated(let error):
             "\(error)"
         case .diskFull(let directory, let neededBytes, let freeBytes):

@@ -1,5 +1,3 @@
-import ClusterModel
-
 /// Keys of one slot that one MIGRATE moves.
 struct KeyBatch {
     var keys: [[UInt8]]
@@ -11,26 +9,14 @@ struct KeyBatch {
 
     /// The MIGRATE timeout: five seconds plus about one per 2 MB, doubled with each retry.
     ///
-    /// A silent target blocks the source for that long with each command of a pipeline. So the timeouts of a pipeline
-    /// together stay below half of the node timeout.
-    func timeout(below nodeTimeout: Duration, pipelined count: Int = 1) -> Duration {
+    /// A silent target blocks the source for that long. So the timeout stays below half of the node timeout, or a
+    /// quarter for a small batch, whose first attempt may have another one queued behind it.
+    func timeout(below nodeTimeout: Duration) -> Duration {
         let wanted = (.seconds(5) + .milliseconds(bytes / 2048)) * (1 << attempts)
-        return min(wanted, nodeTimeout / (2 * count) * 0.9)
+        return min(wanted, nodeTimeout / (isSentAlone ? 2 : 4) * 0.9)
     }
 
-    /// The first batches that may be sent together: as many keys and bytes as two full batches have.
-    static func pipeline(from batches: ArraySlice<KeyBatch>, nodeTimeout: Duration) -> [KeyBatch] {
-        // More than two commands must each keep a timeout of about a second.
-        let limit = max(2, min(8, Int(nodeTimeout / .seconds(2))))
-        var (keys, bytes) = (0, 0)
-        let small = batches.prefix(limit).prefix { batch in
-            (keys, bytes) = (keys + batch.keys.count, bytes.plus(batch.bytes))
-            return !batch.isSentAlone && keys <= 2 * KeyMigrator.maxBatchKeys && bytes <= 2 * KeyMigrator.maxBatchBytes
-        }
-        return Array(small.isEmpty ? batches.prefix(1) : small)
-    }
-
-    private var isSentAlone: Bool { attempts > 0 || bytes > KeyMigrator.maxBatchBytes }
+    var isSentAlone: Bool { attempts > 0 || bytes > KeyMigrator.maxBatchBytes }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.
     static func split(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {

@@ -7,7 +7,7 @@ import RepairPlanning
 /// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
 ///
 /// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. A server runs a
-/// pipeline without serving the cluster bus in between, so only a few small batches are in flight.
+/// pipeline without serving the cluster bus in between, so at most two MIGRATE commands are in flight.
 ///
 /// Like MIGRATE, each migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
@@ -165,15 +165,16 @@ struct KeyMigrator {
         var migrated = MigratedKeys()
         var remaining = batches[...]
         while !remaining.isEmpty {
-            let pipeline = KeyBatch.pipeline(from: remaining, nodeTimeout: connections.nodeTimeout)
-            remaining = remaining.dropFirst(pipeline.count)
+            let count = remaining.prefix(2).contains(where: \.isSentAlone) ? 1 : 2
+            let pair = Array(remaining.prefix(count))
+            remaining = remaining.dropFirst(count)
             let replies = try await connections.sendAll(
-                pipeline.map { migrateCommand(for: $0, login: login, pipelined: pipeline.count) },
+                pair.map { migrateCommand(for: $0, login: login) },
                 to: source,
                 database: database,
-                within: replyTimeout(for: pipeline)
+                within: replyTimeout(for: pair)
             )
-            for (batch, reply) in zip(pipeline, replies) {
+            for (batch, reply) in zip(pair, replies) {
                 guard let error = reply.error else { continue }
                 migrated += try await handleRejection(batch, error: error, login: login)
             }
@@ -186,17 +187,12 @@ struct KeyMigrator {
         connections.nodeTimeout + .seconds(10) + .milliseconds(batches.reduce(0) { $0 + $1.bytes / 2048 })
     }
 
-    private func migrateCommand(
-        for batch: KeyBatch,
-        login: [RESPCommand.Argument],
-        pipelined: Int = 1,
-        replace: Bool = false
-    )
+    private func migrateCommand(for batch: KeyBatch, login: [RESPCommand.Argument], replace: Bool = false)
         -> RESPCommand
     {
         var arguments: [RESPCommand.Argument] = [
             .text(move.target.address.host), .number(move.target.address.port), "", .number(database),
-            .number(Int(batch.timeout(below: connections.nodeTimeout, pipelined: pipelined).milliseconds)),
+            .number(Int(batch.timeout(below: connections.nodeTimeout).milliseconds)),
         ]
         if replace { arguments.append("REPLACE") }
         return RESPCommand("MIGRATE", arguments: arguments + login + ["KEYS"] + batch.keys.map { .bytes($0) })

@@ -25,7 +25,7 @@ package struct BackupPlan: Sendable {
 
     package private(set) var shards: [Shard] = []
     /// What the backup will lack, whatever becomes of its transfers.
-    package let gaps: [BackupObstacle]
+    package private(set) var gaps: [BackupObstacle]
 
     /// - Throws: a database error if the facts can't be read.
     package init(_ examination: Examination) throws {
@@ -48,9 +48,12 @@ package struct BackupPlan: Sendable {
             func source(_ node: NodeSample) -> Source {
                 Source(node: node.name, host: memory.crowdedHost(of: node.name) ?? examination.host(of: node))
             }
-            let replicas = state.replicas(of: master).filter { state.mirrors($0, master: master.name) }
+            let replicas = state.replicas(of: master).filter { state.mirrors($0) }
                 .compactMap(examination.member)
                 .sorted { transfers[source($0).host, default: 0] < transfers[source($1).host, default: 0] }
+            gaps += state.copies.attachedReplicas(of: master.name).filter {
+                $0.process?.linkIsUp == false && state.copies[master.name].lacksWrites(of: $0)
+            }.map { .writesOnlyOnReplica($0.node) }
             var shard = Shard(master: master.name, slots: master.servedSlots)
             for node in replicas + [master] {
                 if let obstacle = memory.obstacle(toForking: node) ?? examination.obstacle(toSaving: node) {
@@ -67,9 +70,14 @@ package struct BackupPlan: Sendable {
 
 extension ServiceState {
     /// Whether a replica is connected, and nothing suggests that its keys differ from those of its master.
-    fileprivate func mirrors(_ replica: NodeName, master: NodeName) -> Bool {
-        copies[replica].process?.linkIsUp == true && contentObstacle(of: replica) == nil
-            && !copies[replica].hasOwnKeys(beside: copies[master])
+    fileprivate func mirrors(_ replica: NodeName) -> Bool {
+        guard let process = copies[replica].process, let node = examination.member(replica) else { return false }
+        // Neither a replica's own writes and evictions, nor the commands that it has rejected, change its offset.
+        let mayEvict =
+            node.config?["replica-ignore-maxmemory"]?.text != "yes" && node.info?.isPositive("maxmemory") == true
+        let hasRejectedWrites = node.info?.isPositive("unexpected_error_replies") == true
+        return process.linkIsUp && !process.isWritableReplica && !mayEvict && !hasRejectedWrites
+            && contentObstacle(of: replica) == nil
     }
 }
 

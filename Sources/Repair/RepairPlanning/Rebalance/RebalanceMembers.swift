@@ -37,11 +37,10 @@ struct RebalanceMembers {
         }
         func isMember(_ node: NodeSample) -> Bool { node.nodes?.nodes.contains { view[$0.id] != nil } == true }
 
-        if let foreign = nodes.first(where: { !isMember($0) && (!$0.isLoneNode || !$0.servedSlots.isEmpty) }),
-            !request.namedNodes.isEmpty || !foreign.isLoneNode
-        {
-            let named = nodes.first { !isMember($0) && (addedNames + removedNames).contains($0.name) }
-            throw PlanningError(RebalanceObstacle.otherCluster((named ?? foreign).name))
+        let foreign = nodes.filter { !isMember($0) && (!$0.isLoneNode || !$0.servedSlots.isEmpty) }
+        if let node = foreign.first(where: { (addedNames + removedNames).contains($0.name) || !$0.isLoneNode }) {
+            let named = foreign.first { (addedNames + removedNames).contains($0.name) }
+            throw PlanningError(RebalanceObstacle.otherCluster((named ?? node).name))
         }
         added = nodes.filter { addedNames.contains($0.name) }
         if let name = addedNames.first(where: { name in !nodes.contains { $0.name == name } }) {

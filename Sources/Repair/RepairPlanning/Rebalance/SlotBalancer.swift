@@ -14,6 +14,8 @@ struct SlotBalancer {
     private static let tolerance = 0.05
     /// A slot is heavy if a master's share holds fewer slots of its size. The other slots can fill any gap.
     private static let lightSlotsPerShare = 50
+    /// The longest run of empty slots that moves with its neighbours.
+    private static let maxGap = 200
 
     private let owned: [SlotSet]
     private let staying: [Int]
@@ -39,9 +41,10 @@ struct SlotBalancer {
             let before = loads(of: descending) { bytes[$0] }.max() ?? 0
             balance(descending.filter { bytes[$0] > 0 }, bytes: bytes)
             let after = loads(of: descending) { bytes[$0] }.max() ?? 0
+            let emptySlots = closeGaps(in: SlotSet(slots: descending.filter { bytes[$0] == 0 }), original: original)
             if owned.indices.contains(where: { leaving.contains($0) != owned[$0].isEmpty }) {
                 // The keys of the future need a share on a new master, too.
-                level(descending.filter { bytes[$0] == 0 }) { _ in 1 }
+                level(emptySlots.reversed()) { _ in 1 }
             } else if Double(before) <= Double(after) * (1 + Self.tolerance) {
                 owners = original
             }
@@ -54,6 +57,25 @@ struct SlotBalancer {
             Dictionary(grouping: slots.filter { owners[$0] != source }) { owners[$0] }.sorted { $0.key < $1.key }
                 .map { Transfer(from: source, to: $0.key, slots: SlotSet(slots: $0.value)) }
         }
+    }
+
+    /// Gives a few empty slots between two others the owner of their predecessor, so that the slot map stays short.
+    ///
+    /// - Returns: the other empty slots.
+    private mutating func closeGaps(in empty: SlotSet, original: [Int]) -> [Int] {
+        var others: [Int] = []
+        for gap in empty.ranges {
+            let around = (gap.lowerBound - 1)...(gap.upperBound + 1)
+            let isEnclosed = around.allSatisfy {
+                original.indices.contains($0) && original[$0] == original[gap.lowerBound]
+            }
+            guard isEnclosed, gap.count <= Self.maxGap else {
+                others += gap
+                continue
+            }
+            for slot in gap { owners[slot] = owners[around.lowerBound] }
+        }
+        return others
     }
 
     private func loads(of slots: [Int], weight: (Int) -> Int) -> [Int] {

@@ -10,6 +10,7 @@ package enum BackupObstacle: Refusal, Equatable {
     case noOvercommit(NodeName, needed: Int, free: Int)
     case overwritesFile(NodeName, rule: String)
     case behindMaster(NodeName)
+    case writesOnlyOnReplica(NodeName)
     case failedTransfer(NodeName, reason: String)
     case missingShard(master: NodeName)
     case migratingSlots(NodeName)
@@ -21,7 +22,9 @@ package enum BackupObstacle: Refusal, Equatable {
         case .uncoveredSlots(let slots):
             language.localized("No master that responds serves these slots: \(slots.shortened).")
         case .unqueriedMaster(let master):
-            language.localized("The master \(master) does not respond.")
+            language.localized(
+                "The master \(master) does not respond, and its replicas serve no sync meanwhile. Run rcdoctor fix."
+            )
         case .noMemory(let node, let needed, let free):
             language.localized(
                 """
@@ -45,6 +48,10 @@ package enum BackupObstacle: Refusal, Equatable {
             )
         case .behindMaster(let replica):
             language.localized("The replica \(replica) has not caught up with its master.")
+        case .writesOnlyOnReplica(let replica):
+            language.localized(
+                "The disconnected replica \(replica) has writes that its master lacks. Run rcdoctor fix."
+            )
         case .failedTransfer(let node, let reason):
             language.localized("The transfer from \(node) failed: \(reason)")
         case .missingShard(let master):

@@ -29,7 +29,7 @@ enum RebalanceObstacle: Refusal, Equatable {
         case .noCluster:
             language.localized("The target is not a node of a cluster that has slots.")
         case .otherCluster(let node):
-            language.localized("\(node) belongs to another cluster.")
+            language.localized("\(node) belongs to another cluster: it has its own slots or peers.")
         case .addedAndRemoved(let node):
             language.localized("Both --add and --remove name \(node).")
         case .targetRemoved(let other?):
@@ -66,7 +66,7 @@ enum RebalanceObstacle: Refusal, Equatable {
             )
         case .unreachableNewNode(let node, let reason):
             language.localized(
-                "rcdoctor could not examine \(node) (\(reason)). Start it with the passwords of the cluster."
+                "The new server \(node) can't be examined: \(reason)"
             )
         case .notInClusterMode(let node):
             language.localized("\(node) is not in cluster mode. Restart it with cluster-enabled yes.")

@@ -84,6 +84,14 @@ import Testing
         #expect(LogSummary(lines.map(Self.head).joined(separator: "\n"))[.rdbCorrupt]?.text == denied)
     }
 
+    @Test("the keys that an atomic migration deletes are not lost, even if the log has cut its list of slots")
+    func truncatedExport() {
+        let deletions = (1...2).map { "Deleting keys in dirty slot \($0) on node a" }
+        let export = "Slot migration {name: 7a, operation: export, target_node_id: 9c, slots: 1-2 4-4 6-"
+        #expect(LogSummary(([export] + deletions).map(Self.head).joined(separator: "\n"))[.slotKeysDeleted] == nil)
+        #expect(LogSummary(deletions.map(Self.head).joined(separator: "\n"))[.slotKeysDeleted]?.count == 2)
+    }
+
     @Test("health checks of a TLS port do not hide the error of a real client")
     func healthChecks() {
         let failure = "Error accepting a client connection: error:0A000086:SSL routines::certificate verify failed"
