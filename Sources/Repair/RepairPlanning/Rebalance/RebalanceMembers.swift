@@ -9,6 +9,8 @@ struct RebalanceMembers {
     /// The members that stay, including the added nodes.
     let staying: [NodeSample]
     let added: [NodeSample]
+    /// The nodes of `--remove` that respond.
+    let removed: [NodeSample]
     /// The removed nodes that still know the cluster, or that it still lists.
     let leaving: [NodeSample]
     /// The members that don't respond, as a target lists them.
@@ -51,7 +53,8 @@ struct RebalanceMembers {
             )
         }
         staying = nodes.filter { !removedNames.contains($0.name) && (isMember($0) || addedNames.contains($0.name)) }
-        leaving = nodes.filter { removedNames.contains($0.name) && isMember($0) }
+        removed = nodes.filter { removedNames.contains($0.name) }
+        leaving = removed.filter(isMember)
         let answered = Set(nodes.compactMap(\.id))
         silent = view.nodes.filter { !answered.contains($0.id) && !$0.flags.contains(.handshake) }
     }

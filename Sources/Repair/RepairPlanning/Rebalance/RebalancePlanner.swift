@@ -77,11 +77,6 @@ struct RebalancePlanner {
         var steps =
             try enlargement.steps(builder) + libraries.grouped { [$0.node.text, $0.libraryName] }.compactMap(\.first)
             + removal.preparation + moves + removal.steps(heir: heir, after: enlargement)
-        steps += goal.restoredSettings(in: examination).map { restored in
-            var step = restored
-            (step.origin, step.findings) = (builder.origin, [builder.finding])
-            return step
-        }
         // Slots can't return to a node that has left. The opposite request reverts a change of members.
         if !request.namedNodes.isEmpty { for index in steps.indices { steps[index].undo = nil } }
         return steps

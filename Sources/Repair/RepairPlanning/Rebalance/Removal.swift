@@ -72,8 +72,14 @@ struct Removal {
             steps.append(step)
         }
         let title = language.localized("restore the setting")
-        return steps
-            + migratingNodes.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+        let changed = migratingNodes + nodesChangedEarlier
+        return steps + changed.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+    }
+
+    /// The removed nodes that have the temporary setting from an interrupted run, and so differ from the others.
+    private var nodesChangedEarlier: [NodeSample] {
+        guard members.staying.allSatisfy({ $0.config?[Self.replicaMigration]?.text == "yes" }) else { return [] }
+        return members.removed.filter { $0.config?[Self.replicaMigration]?.text == "no" }
     }
 
     private func forget(_ node: NodeSample, after enlargement: Enlargement) -> [RepairStep] {

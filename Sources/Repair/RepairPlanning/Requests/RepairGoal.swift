@@ -176,7 +176,7 @@ package struct RepairGoal: Sendable, Hashable {
     }
 
     /// The settings that still have a value which the repair needed only for a while.
-    func restoredSettings(in examination: Examination) -> [RepairStep] {
+    private func restoredSettings(in examination: Examination) -> [RepairStep] {
         unfinished.map(\.step).compactMap { step in
             guard let name = step.setting, let running = examination.member(step.node)?.config?[name]?.text else {
                 return nil
