@@ -207,6 +207,11 @@ struct KeyMigrator {
         if error.kind == .transferFailed, batch.attempts < 3 {
             var again = batch
             again.attempts += 1
+            // The target may still run the commands that it has received, while the source keeps serving the keys.
+            Warnings.report(
+                "a MIGRATE from \(source) to \(target) has timed out, and is repeated. If clients deleted keys of slot "
+                    + "\(HashSlot.of(key: batch.keys[0])) in the meantime, those keys may exist again"
+            )
             // The source has been blocked, and has to answer its peers first.
             await connections.clock.waitUninterruptibly(for: min(.seconds(1), connections.nodeTimeout / 4))
             return try await send([again], login: login)

@@ -21,7 +21,7 @@ struct Enlargement {
         self.examination = examination
         let present = members.owners.filter { !members.isAdded($0) }
         func oldReplicas(of master: NodeSample) -> Int {
-            members.all.count { members.master(of: $0)?.name == master.name && !members.isAdded($0) }
+            members.replicas(of: master).count { !members.isAdded($0) }
         }
         let counts = present.map(oldReplicas).sorted()
         let perMaster = wanted ?? counts.dropFirst(counts.count / 2).first ?? 0

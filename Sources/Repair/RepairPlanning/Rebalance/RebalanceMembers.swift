@@ -15,10 +15,12 @@ struct RebalanceMembers {
     let leaving: [NodeSample]
     /// The members that don't respond, as a target lists them.
     let silent: [ClusterNode]
-
-    var all: [NodeSample] { staying + leaving }
+    /// The staying and the leaving nodes.
+    let all: [NodeSample]
     /// The masters that own slots.
-    var owners: [NodeSample] { all.filter { $0.isClusterMaster && !$0.servedSlots.isEmpty } }
+    let owners: [NodeSample]
+    private let nodesByID: [NodeID?: [NodeSample]]
+    private let nodesByMasterID: [NodeID?: [NodeSample]]
 
     init(_ request: RebalanceRequest, in examination: Examination) throws(PlanningError) {
         func names(_ selection: NodeSelection?) -> [NodeName] {
@@ -55,6 +57,10 @@ struct RebalanceMembers {
         staying = nodes.filter { !removedNames.contains($0.name) && (isMember($0) || addedNames.contains($0.name)) }
         removed = nodes.filter { removedNames.contains($0.name) }
         leaving = removed.filter(isMember)
+        all = staying + leaving
+        owners = all.filter { $0.isClusterMaster && !$0.servedSlots.isEmpty }
+        nodesByID = Dictionary(grouping: all, by: \.id)
+        nodesByMasterID = Dictionary(grouping: all, by: \.nodes?.myself?.masterID)
         let answered = Set(nodes.compactMap(\.id))
         silent = view.nodes.filter { !answered.contains($0.id) && !$0.flags.contains(.handshake) }
     }
@@ -64,13 +70,13 @@ struct RebalanceMembers {
     func isAdded(_ node: NodeSample) -> Bool { added.contains { $0.name == node.name } }
 
     func master(of replica: NodeSample) -> NodeSample? {
-        replica.nodes?.myself?.masterID.flatMap { id in all.first { $0.id == id } }
+        replica.nodes?.myself?.masterID.flatMap { nodesByID[$0]?.first }
     }
 
+    func replicas(of master: NodeSample) -> [NodeSample] { master.id.flatMap { nodesByMasterID[$0] } ?? [] }
+
     /// The replicas of a master that stay in the cluster.
-    func stayingReplicas(of master: NodeSample) -> [NodeSample] {
-        staying.filter { $0.nodes?.myself?.masterID != nil && $0.nodes?.myself?.masterID == master.id }
-    }
+    func stayingReplicas(of master: NodeSample) -> [NodeSample] { replicas(of: master).filter { !isLeaving($0) } }
 }
 
 extension NodeSample {

@@ -11,10 +11,11 @@ struct RebalancePlanner {
     private let request: RebalanceRequest
     private let goal: RepairGoal
     private let examination: Examination
-    private let state: ServiceState
     private let memory: HostMemory
     private let members: RebalanceMembers
     private let enlargement: Enlargement
+    /// The masters that share the slots in the end.
+    private let heirs: [NodeSample]
     private let builder: RebalanceSteps
     private let sizes: SlotSizes
 
@@ -31,13 +32,13 @@ struct RebalancePlanner {
         self.goal = goal
         self.examination = examination
         do {
-            state = try ServiceState(examination)
             memory = try HostMemory(examination)
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
         members = try RebalanceMembers(request, in: examination)
         enlargement = Enlargement(members, replicas: request.replicas, in: examination)
+        heirs = members.staying.filter { [enlargement] in $0.isClusterMaster && !enlargement.becomesReplica($0) }
         let origin = finding.map { StepOrigin.rule(id: $0.rule.id) } ?? .request(.rebalance)
         builder = RebalanceSteps(
             origin: origin,
@@ -48,15 +49,12 @@ struct RebalancePlanner {
         sizes = examination.slotSizes ?? SlotSizes(estimatedFrom: members.owners)
     }
 
-    /// The masters that share the slots in the end.
-    private var heirs: [NodeSample] { members.staying.filter { $0.isClusterMaster && !enlargement.becomesReplica($0) } }
-
     /// The steps, which have not passed the gate yet.
     func steps() throws(PlanningError) -> [RepairStep] {
         let removal = Removal(members: members, builder: builder, examination: examination)
         let resumed = unfinishedTransfers
         try PlanningError.requireNone(of: obstacles(resuming: resumed ?? []))
-        try PlanningError.requireNone(of: enlargement.obstacles + removal.obstacles(in: state, after: enlargement))
+        try PlanningError.requireNone(of: enlargement.obstacles + removal.obstacles)
         // The replicas of a shard join the master that takes its last slot.
         var transfers = if let resumed { resumed } else { try newTransfers() }
         transfers.sort { need(of: $0) > need(of: $1) }

@@ -28,15 +28,23 @@ struct Removal {
         }
     }
 
-    /// - Parameter enlargement: the replicas that join in the same plan.
-    func obstacles(in state: ServiceState, after enlargement: Enlargement) -> [any Refusal] {
+    /// Why the removal would drop keys, or make a master refuse writes.
+    var obstacles: [any Refusal] {
         let withStrayKeys = leaving.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
             .filter { $0.info?.databases.isEmpty == false && $0.nodes?.myself?.openSlots.isEmpty == true }
+        guard withStrayKeys.isEmpty else { return withStrayKeys.map { RebalanceObstacle.strayKeys($0.name) } }
         let weakened = members.owners.filter { master in
-            !members.isLeaving(master) && leaving.contains { members.master(of: $0)?.name == master.name }
+            !members.isLeaving(master) && members.replicas(of: master).contains(where: members.isLeaving)
         }
-        return withStrayKeys.map { RebalanceObstacle.strayKeys($0.name) }
-            + weakened.compactMap { state.writeObstacle(of: $0, replicas: members.stayingReplicas(of: $0).map(\.name)) }
+        guard !weakened.isEmpty else { return [] }
+        do {
+            let state = try ServiceState(examination)
+            return weakened.compactMap { master in
+                state.writeObstacle(of: master, replicas: members.stayingReplicas(of: master).map(\.name))
+            }
+        } catch {
+            return [RequestObstacle.unreadableScan(error)]
+        }
     }
 
     var preparation: [RepairStep] {
