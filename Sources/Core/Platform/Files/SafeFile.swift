@@ -80,6 +80,14 @@ package enum SafeFile {
         try Location(path, followsLast: false).replace(with: data, mode: 0o600, like: nil, isDurable: false)
     }
 
+    /// Gives a file another name in its directory, so that the name survives a power failure.
+    package static func rename(_ path: String, to name: String) throws {
+        let location = try Location(path, followsLast: false)
+        let directory = location.directory.fileDescriptor
+        try check(renameat(directory, location.name, directory, name))
+        location.syncDirectory()
+    }
+
     /// Creates a directory and its parents, unless they exist, and returns who owns it.
     @discardableResult
     package static func createDirectory(_ path: String, mode: mode_t) throws -> Owner {

@@ -36,16 +36,15 @@ package struct BackupDirectory: Sendable {
 
     func unfinishedPath(of name: String) -> String { "\(path)/\(name)\(Self.unfinishedSuffix)" }
 
-    /// Gives the files their names, and writes the manifest.
+    /// Writes the manifest, and gives the files their names.
     ///
     /// - Throws: `JournalError`.
     package func finish(with manifest: BackupManifest) throws {
         do {
-            for name in manifest.shards.map(\.file) {
-                try FileManager.default.moveItem(atPath: unfinishedPath(of: name), toPath: "\(path)/\(name)")
+            try SafeFile.write(manifest.json(), to: unfinishedPath(of: BackupManifest.name), mode: 0o600)
+            for name in manifest.shards.map(\.file) + [BackupManifest.name] {
+                try SafeFile.rename(unfinishedPath(of: name), to: name)
             }
-            try SafeFile.write(manifest.json(), to: "\(path)/\(BackupManifest.name)", mode: 0o600)
-            try FileManager.default.removeItem(atPath: unfinishedPath(of: BackupManifest.name))
         } catch {
             throw JournalError(Language.current.localized("\(path) can't be written to: \(SystemReason.of(error))."))
         }

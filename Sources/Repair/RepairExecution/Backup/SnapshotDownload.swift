@@ -8,7 +8,7 @@ import ServerConnection
 
 /// Fetches the RDB file of a server with a full sync, without becoming its replica.
 struct SnapshotDownload {
-    /// A waiting server sends a newline each second. This is the default of `repl-timeout`.
+    /// The default of `repl-timeout`; a waiting server sends a newline each second.
     private static let silenceLimit: Duration = .seconds(60)
 
     private let path: String

@@ -12,7 +12,7 @@ struct SlotBalancer {
 
     /// A balance by memory is left alone unless the fullest master would lose more than this part of its data.
     private static let tolerance = 0.05
-    /// A slot is heavy if a master's share holds fewer slots of its size. The other slots can fill any gap.
+    /// A slot is heavy if a master's share holds fewer slots of its size; the other slots can fill any gap.
     private static let lightSlotsPerShare = 50
     /// The longest run of empty slots that moves with its neighbours.
     private static let maxGap = 200
