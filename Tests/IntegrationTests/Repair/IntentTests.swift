@@ -54,7 +54,8 @@ extension RealClusters {
                 )
 
                 let back = try await group.doctorOnAll("fix", "--restore", file, "--yes")
-                #expect(back.exit == 1 && back.output.contains("101 missing, 1 equal, 1 different"), "\(back.text)")
+                #expect(back.exit == 1 && back.output.contains("100 missing, 1 equal, 1 different"), "\(back.text)")
+                #expect(back.output.contains("libraries, counted on each master: 1 missing"), "\(back.text)")
                 #expect(try group[0].ask("FCALL", "kept", "0").integer == 1)
                 let beside = try await group.doctorOnAll("fix", "--restore", file, "--yes", "--prefix", "saved:")
                 #expect(
