@@ -136,7 +136,7 @@ import Testing
 
     /// The plan of `rcdoctor set`; for other commands, the review that every maintenance plan ends with.
     private func request(_ change: Change, in examination: Examination) throws -> RepairPlan {
-        guard case .set(let name, .text(let value)) = change.action, ChangeableSetting(named: name) != nil else {
+        guard case .set(let name, .text(let value)) = change.action, CheckedSetting(named: name) != nil else {
             return PlanReview(of: RepairPlan(steps: [requestedStep(change)]), in: examination).plan
         }
         let request = try SettingRequest(name: name, value: value)

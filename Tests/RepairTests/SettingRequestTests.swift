@@ -12,8 +12,15 @@ import Testing
     @Test(
         "other settings and invalid values are rejected",
         arguments: [
-            ("maxmemroy", "1gb", "Did you mean 'maxmemory'"),
-            ("dir", "/tmp", "maxmemory-policy"), ("requirepass", "x", "rcdoctor password"),
+            ("dir", "/tmp", "data files would stay behind"), ("port", "7000", "locks out"),
+            ("tls-replication", "yes", "locks out"), ("masteruser", "ops", "locks out"),
+            ("slave-announce-ip", "10.0.0.1", "where clients and nodes connect"),
+            ("cluster-preferred-endpoint-type", "hostname", "where clients and nodes connect"),
+            ("slaveof", "db1 6379", "rcdoctor failover"), ("databases", "4", "only when it starts"),
+            ("maxmemory-clients", "100", "at least 1mb"), ("maxmemory-clients", "", "a size"),
+            ("loglevel", "loud", "one of"), ("shutdown-on-sigterm", "save later", "some of"),
+            ("availability-zone", "a\nb", "one word"), ("mymodule.size", "1\n2", "one line"),
+            ("requirepass", "x", "rcdoctor password"),
             ("primaryauth", "x", "rcdoctor password"), ("maxmemory", "", "a size"), ("maxmemory", "1.5gb", "a size"),
             ("maxmemory", "1GiB", "a size"), ("maxmemory", "-1", "a size"), ("maxmemory", "1\"\n", "a size"),
             ("appendonly", "true", "yes or no"), ("save", "60", "pairs"), ("timeout", "5m", "whole number"),
@@ -27,8 +34,9 @@ import Testing
 
     @Test("a buffer limit keeps the classes that the value does not name")
     func bufferLimit() {
-        let value = ChangeableSetting.outputBufferLimit.reportedForm(
+        let value = CheckedSetting.reportedForm(
             of: "replica 1mb 0 0",
+            for: "client-output-buffer-limit",
             replacing: "normal 1 2 3 slave 4 5 6 pubsub 7 8 9"
         )
         #expect(value == "normal 1 2 3 slave 1048576 0 0 pubsub 7 8 9")

@@ -75,6 +75,7 @@ package enum Program {
         if arguments.count > 1, arguments[0] == "why", arguments[1].wholeMatch(of: /(?s)-[^\s-]{2,}\s.*/) != nil {
             arguments[1] = " " + arguments[1]
         }
+        if arguments.first == "set" { return SetCommand.protectingNegativeValue(in: arguments) }
         return arguments != ["--version"] && Suggestion.beginsWithTarget(arguments) ? ["scan"] + arguments : arguments
     }
 

@@ -57,6 +57,49 @@ extension RealClusters {
             }
         }
 
+        @Test("other settings are read back, however the server rephrases them", arguments: ServerExecutable.sample)
+        func otherSettings(server: ServerExecutable) async throws {
+            let values = [
+                "notify-keyspace-events": "KEA", "client-query-buffer-limit": "2GB", "list-max-ziplist-size": "-3",
+                "lua-time-limit": "9000", "loglevel": "WARNING", "proc-title-template": "{title} Shop",
+            ]
+            try await TestCluster.withDaemons(nodes: 2, executables: [server.path]) { group in
+                for (name, value) in values.sorted(by: <) {
+                    let before = try group.settings(name)
+                    try await group.applySetting(name, to: value)
+                    #expect(try Set(group.settings(name)).isDisjoint(with: before), "\(name)")
+                    try await group.run("set", group[0].name, name, value)
+                    try await group.undo()
+                    #expect(try group.settings(name) == before)
+                }
+            }
+        }
+
+        @Test("an unknown setting is disruptive, and a value that the server alters is an error")
+        func unknownSetting() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let before = try group.settings("hz")
+                let plan = try await group.run("set", group[0].name, "hz", "50", expecting: 1)
+                #expect(plan.output.contains(/CONFIG SET hz 50\s+disruptive/), "\(plan.text)")
+                // A server lowers hz to 500, and replies OK.
+                try await group.applySetting("hz", to: "1000", expecting: 3)
+                #expect(try group.settings("hz") == before)
+                try await group.expectRefusal(of: "replica-ignore-maxmemory", to: "no", saying: "--allow destructive")
+                try await group.expectRefusal(of: "repl-ping-replica-period", to: "60", saying: "would time out")
+                try await group.expectRefusal(of: "gopher-enabled", to: "yes", saying: "does not exist")
+            }
+        }
+
+        @Test("the value of a mistyped name is neither printed nor recorded, because it may be a password")
+        func mistypedName() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                let refused = try await group.applySetting("requirepas", to: "hunter2", expecting: 64)
+                #expect(refused.errors.contains("Did you mean 'requirepass'"))
+                #expect(!refused.text.contains("hunter2"))
+                #expect(try await group.shell("grep -r hunter2 \(group.directory.path)").exit == 1)
+            }
+        }
+
         @Test("only the group of the target changes if a Sentinel monitors several")
         func severalGroups() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 1)) { group in

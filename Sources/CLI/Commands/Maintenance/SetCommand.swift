@@ -1,8 +1,8 @@
 import ArgumentParser
+import ClusterModel
 import Examination
 import Localization
 import RepairPlanning
-import Reports
 
 struct SetCommand: MaintenanceCommand {
     static let configuration = CommandConfiguration(
@@ -13,12 +13,14 @@ struct SetCommand: MaintenanceCommand {
               rcdoctor set 10.0.0.11:7000 maxmemory 1gb --apply
               rcdoctor set 10.0.0.11:7000 save "3600 1 300 100"
 
-            rcdoctor checks the value against each server, changes the servers in a safe
-            order, and rewrites their config files. All nodes must be running. To go back,
-            use rcdoctor fix --undo. To see the current values, use rcdoctor get.
-            These settings are accepted:
+            rcdoctor checks the value, changes the servers in a safe order, reads the value
+            back, and rewrites the config files. All nodes must be running. To go back, use
+            rcdoctor fix --undo. To see the current values, use rcdoctor get.
 
-            \(TerminalText.paragraph(ChangeableSetting.names, indent: 2, width: 78))
+            Any setting that can change at run time is accepted, except for passwords, ports,
+            addresses, TLS and the location of data files. A setting whose effects rcdoctor
+            does not know counts as disruptive.
+
             \(exitStatusHelp)
             """
     )
@@ -38,17 +40,35 @@ struct SetCommand: MaintenanceCommand {
     func validate(operands: [String]) throws { _ = try request(for: operands) }
 
     func maintenance(for operands: [String], in examination: Examination) throws -> Maintenance {
-        .set(try request(for: operands))
+        let request = try request(for: operands)
+        try Self.asUsageError { try request.requireSetting(in: examination) }
+        return .set(request)
+    }
+
+    /// Moves a negative value behind `--`, so that the parser does not take it for an option.
+    static func protectingNegativeValue(in arguments: [String]) -> [String] {
+        let index = arguments.indices.dropFirst(2).first { index in
+            KnownDirectives.contains(arguments[index - 1]) && arguments[index].wholeMatch(of: /-[0-9]+/) != nil
+        }
+        guard let index, !arguments.contains("--") else { return arguments }
+        var others = arguments
+        let value = others.remove(at: index)
+        return others + ["--", value]
     }
 
     private func request(for operands: [String]) throws -> SettingRequest {
-        if let setting = arguments.dropLast(2).compactMap(ChangeableSetting.init).first {
-            throw CommandError(.usage, localized: "\(setting.rawValue) takes one value. Quote a value that has spaces.")
+        let surplus = arguments.dropLast(2).first { KnownDirectives.contains($0) && !isClusterName($0) }
+        if let surplus, surplus != arguments.first || selectsCluster {
+            throw CommandError(.usage, localized: "\(surplus) takes one value. Quote a value that has spaces.")
         }
+        return try Self.asUsageError { try SettingRequest(name: operands[0], value: operands[1]) }
+    }
+
+    private static func asUsageError<Value>(_ work: () throws -> Value) throws -> Value {
         do {
-            return try SettingRequest(name: operands[0], value: operands[1])
+            return try work()
         } catch {
-            throw CommandError(.usage, error.description)
+            throw CommandError(.usage, "\(error)")
         }
     }
 }

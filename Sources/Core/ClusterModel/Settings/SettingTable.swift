@@ -1,3 +1,5 @@
+import UserText
+
 /// Which values servers accept in their config files.
 ///
 /// A server reads its file line by line and stops at the first value that it rejects. The table is built from the
@@ -13,6 +15,43 @@ package enum SettingTable {
         let isValid = directive.argumentCount == 1 && directive.arguments.allSatisfy(kind.accepts)
         return isValid ? nil : kind.description
     }
+
+    /// The expected value, if CONFIG SET rejects this one in every version or it is probably a mistake; else nil.
+    ///
+    /// - Parameters:
+    ///   - value: the argument of CONFIG SET.
+    ///   - name: the canonical name.
+    package static func expectation(forValue value: String, of name: String) -> String? {
+        let grammar = SettingGrammar(rawValue: name)
+        let description = grammar?.description ?? kinds[name]?.description ?? "one line of text"
+        guard value == value.printable else { return description }
+        if let grammar {
+            let argument = String(decoding: ArgumentQuoting.quoted(Array(value.utf8)), as: UTF8.self)
+            let directive = ConfigFile(text: "\(name) \(argument)").directives.first
+            return directive.map(grammar.accepts) == true ? nil : description
+        }
+        switch kinds[name] {
+        case nil: return nil
+        case .flags(let choices):
+            let words = value.split(separator: " ").map(String.init)
+            return !words.isEmpty && words.allSatisfy(Kind.choice(choices).accepts) ? nil : description
+        // A server reads an empty size as 0, so an unset shell variable would remove a limit.
+        case .bytes where value.isEmpty, .bytesOrPercent where value.isEmpty: return description
+        case let kind?: return kind.accepts(value) ? nil : description
+        }
+    }
+
+    /// Whether a server may keep the value as it is written, which is assumed for an unknown setting.
+    package static func isCaseSensitive(_ name: String) -> Bool {
+        switch kinds[name] {
+        case nil: SettingGrammar(rawValue: name).map { ![.save, .outputLimits].contains($0) } ?? true
+        case .text, .fileName, .hostname, .letters, .octal: true
+        case .yesNo, .choice, .flags, .number, .bytes, .bytesOrPercent: false
+        }
+    }
+
+    /// Whether the value is a set of words, which a server reports in an order of its own.
+    static func isSet(_ name: String) -> Bool { if case .flags = kinds[name] { true } else { false } }
 
     /// The flaw of a directive that has an ``expectation(of:)``.
     package static func flaw(of directive: ConfigDirective) -> LineFlaw {

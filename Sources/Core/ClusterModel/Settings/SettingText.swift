@@ -12,6 +12,22 @@ package enum SettingText {
 
     package static func normalized(_ value: String, of name: String) -> String { normalized([value], of: name) }
 
+    /// Whether two values of a running server's setting mean the same; a server rephrases what CONFIG SET gives it.
+    package static func areEqual(_ one: String, _ other: String, of name: String) -> Bool {
+        one == other || meaning(of: one, name: name) == meaning(of: other, name: name)
+    }
+
+    private static func meaning(of value: String, name: String) -> [String] {
+        if name == "notify-keyspace-events" { return [events(value)] }
+        if name == "latency-tracking-info-percentiles" {
+            return tokens(value).map { Double($0)?.description ?? "\($0)" }
+        }
+        if SettingTable.isSet(name) { return Set(tokens(value).map(word)).sorted() }
+        guard SettingTable.isCaseSensitive(name) else { return [normalized(value, of: name)] }
+        let isSwitch = ["yes", "no"].contains(value.lowercased())
+        return [isSwitch ? value.lowercased() : bytes(value).map(String.init) ?? value]
+    }
+
     /// Returns the value that a running server would report: normalized, but names and paths keep their case.
     package static func runtimeValue(_ values: [String], of name: String) -> String {
         let written = values.last ?? ""

@@ -56,8 +56,9 @@ struct SetCommandAdvice {
     private func accepts(_ arguments: [String], on nodes: Set<NodeName>) -> Bool {
         let examination = facts.examination
         // For one node, redis-cli is as short, but can't wait for the first rewrite of an AOF.
-        guard arguments.count == 2, let setting = ChangeableSetting(named: arguments[0]),
-            nodes.count > 1 || setting == .appendonly, !facts.isCluster || nodes.count == facts.running.count,
+        guard arguments.count == 2, case let setting = ConfigName.canonical(arguments[0]),
+            !ConfigName.isSecret(setting), SettingRestriction(of: setting) == nil,
+            nodes.count > 1 || setting == "appendonly", !facts.isCluster || nodes.count == facts.running.count,
             let servers = try? SettingPlanner.servers(having: setting, in: examination),
             Set(servers.map(\.name)) == nodes, nodes.allSatisfy({ examination.canSave(by: .rewriteConfig, on: $0) })
         else { return false }

@@ -152,7 +152,10 @@ extension Condition {
         switch kind {
         case .config(let name, let values):
             guard let current = reply[name]?.string else { return false }
-            return values.contains { $0.argument(vault)?.bytes == Array(current.utf8) }
+            return values.contains { word in
+                if case .text(let value) = word { return SettingText.areEqual(value, current, of: name) }
+                return word.argument(vault)?.bytes == Array(current.utf8)
+            }
         case .linkUp, .caughtUp:
             guard let text = reply.string else { return false }
             return ReplicationInfo(InfoText(text))?.linkStatus == .up

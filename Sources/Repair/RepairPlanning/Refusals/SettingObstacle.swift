@@ -6,12 +6,14 @@ import Rules
 ///
 /// No text repeats a rejected name or value, because either may be a misplaced password.
 package enum SettingObstacle: Refusal, Equatable {
-    case otherSetting
-    case misspelledSetting(meant: String)
+    case restricted(String, SettingRestriction)
+    case unknownSetting(meant: String?)
+    case missingSetting(String, [NodeName])
     case noRoomForBacklog(NodeName, bytes: Int)
     case secretSetting
-    case invalidValue(ChangeableSetting, expectation: String)
-    case noCluster
+    case invalidValue(String, expectation: String)
+    case unprintableValue
+    case noCluster(setting: String)
     case noConfigCommand([NodeName])
     case exceedsRAM(NodeName, setting: String, bytes: Int)
     case memory(MemoryShortage)
@@ -21,26 +23,28 @@ package enum SettingObstacle: Refusal, Equatable {
     case unusableDirectory(NodeName, path: String, bytes: Int)
     case sharedDataFile(NodeName, with: NodeName)
     case belowPingPeriod(NodeName, seconds: Int)
+    case aboveReplicationTimeout(NodeName, seconds: Int)
     case tooFewReplicas(NodeName, count: Int)
     case shortNodeTimeout(leastMilliseconds: Int)
     case tooManyConnections(NodeName, leastLimit: Int)
     case unfinishedAOF(NodeName)
-    case includedFile(NodeName, setting: ChangeableSetting, path: String)
+    case includedFile(NodeName, setting: String, path: String)
     case wouldLoadOldAOF(NodeName)
 
     private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
 
     package func text(in language: Language) -> String {
         switch self {
-        case .otherSetting:
+        case .restricted(let setting, let restriction):
+            restriction.text(about: setting, in: language)
+        case .unknownSetting(let meant?):
+            language.localized("The servers have no such setting. Did you mean '\(meant)'?")
+        case .unknownSetting(nil):
+            language.localized("The servers have no such setting. To list theirs, use: rcdoctor get HOST:PORT '*'")
+        case .missingSetting(let setting, let nodes):
             language.localized(
-                """
-                set accepts only these settings: \(ChangeableSetting.names). Change other settings with CONFIG SET and \
-                CONFIG REWRITE.
-                """
+                "\(setting) does not exist on \(language.names(nodes)). It may need another server version or a module."
             )
-        case .misspelledSetting(let meant):
-            language.localized("set does not accept that setting. Did you mean '\(meant)'?")
         case .noRoomForBacklog(let node, let bytes):
             language.localized(
                 """
@@ -53,9 +57,11 @@ package enum SettingObstacle: Refusal, Equatable {
                 "set does not change passwords. Use: rcdoctor password HOST:PORT --new-password-file FILE"
             )
         case .invalidValue(let setting, let expectation):
-            language.localized("The value of \(setting.rawValue) must be \(expectation).")
-        case .noCluster:
-            language.localized("cluster-node-timeout has no effect outside a cluster.")
+            language.localized("The value of \(setting) must be \(expectation).")
+        case .unprintableValue:
+            language.localized("The value must be one line of text.")
+        case .noCluster(let setting):
+            language.localized("\(setting) has no effect outside a cluster.")
         case .noConfigCommand(let nodes):
             language.localized(
                 """
@@ -99,6 +105,13 @@ package enum SettingObstacle: Refusal, Equatable {
                 Use a higher repl-timeout.
                 """
             )
+        case .aboveReplicationTimeout(let node, let seconds):
+            language.localized(
+                """
+                Idle replication links would time out, because repl-timeout on \(node) is \(seconds) s. Use a lower \
+                repl-ping-replica-period.
+                """
+            )
         case .tooFewReplicas(let node, let count):
             language.localized(
                 """
@@ -125,7 +138,7 @@ package enum SettingObstacle: Refusal, Equatable {
         case .includedFile(let node, let setting, let path):
             language.localized(
                 """
-                \(node) reads \(setting.rawValue) from \(path), which CONFIG REWRITE does not change. Remove the \
+                \(node) reads \(setting) from \(path), which CONFIG REWRITE does not change. Remove the \
                 setting from that file, and run the command again.
                 """
             )

@@ -131,7 +131,7 @@ struct UndoPlanner {
             }
             return running == wanted
         }
-        return SettingText.normalized(running, of: name) == SettingText.normalized(value, of: name)
+        return SettingText.areEqual(running, value, of: name)
     }
 
     private mutating func restoreSetting(

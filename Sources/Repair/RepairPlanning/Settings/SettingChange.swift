@@ -3,7 +3,7 @@ import Examination
 import Localization
 import Samples
 
-/// A new value of one setting on one server, with its place in the order, its checks and its consequences.
+/// A new value of one setting on one server, with its place in the order and its checks.
 ///
 /// The gate applies these checks to every CONFIG SET, wherever the command comes from.
 struct SettingChange {
@@ -11,13 +11,13 @@ struct SettingChange {
     /// The canonical name.
     let name: String
     /// Nil for a setting without an order and checks of its own.
-    let setting: ChangeableSetting?
+    let setting: CheckedSetting?
     /// The running value, as CONFIG GET reports it; nil if it is unknown.
     let old: String?
     /// The new value, as CONFIG GET will report it.
     let new: String
     /// Nil if the server has not been queried.
-    private let server: ServerState?
+    let server: ServerState?
 
     /// - Parameter old: the running value according to a finding; by default, that of the server's state.
     init(of name: String, on node: NodeName, server: ServerState?, from old: String? = nil, to value: String) {
@@ -27,8 +27,8 @@ struct SettingChange {
         self.name = name
         self.server = server
         self.old = old
-        setting = ChangeableSetting(rawValue: name)
-        new = setting?.reportedForm(of: value, replacing: old ?? "") ?? value
+        setting = CheckedSetting(rawValue: name)
+        new = CheckedSetting.reportedForm(of: value, for: name, replacing: old ?? "")
     }
 
     /// Creates a change that can be undone; nil if the running value is unknown.
@@ -43,22 +43,22 @@ struct SettingChange {
         return setting == .minReplicas && isBefore5 ? "min-slaves-to-write" : name
     }
 
-    var isNeeded: Bool { old != new }
+    var isNeeded: Bool { old.map { !SettingText.areEqual($0, new, of: name) } ?? true }
     var disablesAOF: Bool { isNeeded && setting == .appendonly && new == "no" }
     var relaxation: Relaxation? { Relaxation(ofSetting: name, from: old, to: new) }
 
     private var isOnMaster: Bool { server?.isMaster == true }
-    private var number: Int { Int(new) ?? 0 }
+    var number: Int { Int(new) ?? 0 }
     private var oldNumber: Int? { old.flatMap { Int($0) } }
     // If the running value is unknown, the checks for both directions apply.
-    private var mayLower: Bool { oldNumber.map { number < $0 } ?? true }
+    var mayLower: Bool { oldNumber.map { number < $0 } ?? true }
     private var mayRaise: Bool { oldNumber.map { number > $0 } ?? true }
-    private var mayTighten: Bool { Self.tightens(oldNumber ?? 0, to: number) }
+    var mayTighten: Bool { Self.tightens(oldNumber ?? 0, to: number) }
 
-    private func figure(_ field: String) -> Int { server?.info.integer(field) ?? 0 }
+    func figure(_ field: String) -> Int { server?.info.integer(field) ?? 0 }
 
     /// Whether a limit becomes stricter, where 0 means no limit.
-    private static func tightens(_ old: Int, to new: Int) -> Bool { new != 0 && (old == 0 || new < old) }
+    static func tightens(_ old: Int, to new: Int) -> Bool { new != 0 && (old == 0 || new < old) }
 
     // MARK: - Order
 
@@ -80,8 +80,8 @@ struct SettingChange {
     /// Why the server would reject the new value, or stop serving clients or replicas with it.
     func obstacle(in state: ClusterState) -> SettingObstacle? {
         guard isNeeded, let setting else { return nil }
-        if let expectation = setting.expectation(for: changedPart) {
-            return .invalidValue(setting, expectation: expectation)
+        if let expectation = SettingRequest.expectation(for: changedPart, of: name) {
+            return .invalidValue(name, expectation: expectation)
         }
         guard let server else { return nil }
         if let shortage = server.memoryShortage(bySetting: name, to: new, name: node) { return .memory(shortage) }
@@ -100,11 +100,15 @@ struct SettingChange {
         case .replicationTimeout where mayLower:
             let period = server.value(of: "repl-ping-replica-period").flatMap { Int($0) } ?? 10
             return number <= period ? .belowPingPeriod(node, seconds: period) : nil
+        case .pingPeriod where mayRaise:
+            let timeout = server.value(of: "repl-timeout").flatMap { Int($0) } ?? 60
+            return number >= timeout ? .aboveReplicationTimeout(node, seconds: timeout) : nil
         case .minReplicas where mayRaise:
-            let servesKeys = isOnMaster && (server.id == nil || !server.slots.isEmpty)
-            let online = ReplicationInfo(server.info)?.replicas.count { $0.state == "online" } ?? 0
-            let good = server.info.integer("min_slaves_good_slaves") ?? online
-            return servesKeys && good < number ? .tooFewReplicas(node, count: good) : nil
+            return replicaObstacle(on: server, required: number)
+        case .maxLag where oldNumber == 0:
+            // A lag of 0 disables min-replicas-to-write.
+            let required = server.value(of: CheckedSetting.minReplicas.rawValue).flatMap { Int($0) }
+            return replicaObstacle(on: server, required: required ?? 0)
         case .nodeTimeout where mayLower:
             let least = max(1_000, figure("latest_fork_usec") / 1_000 * 2)
             return number < least ? .shortNodeTimeout(leastMilliseconds: least) : nil
@@ -117,6 +121,13 @@ struct SettingChange {
         }
     }
 
+    private func replicaObstacle(on server: ServerState, required: Int) -> SettingObstacle? {
+        let servesKeys = isOnMaster && (server.id == nil || !server.slots.isEmpty)
+        let online = ReplicationInfo(server.info)?.replicas.count { $0.state == "online" } ?? 0
+        let good = server.info.integer("min_slaves_good_slaves") ?? online
+        return servesKeys && good < required ? .tooFewReplicas(node, count: good) : nil
+    }
+
     /// The new value, without the client classes that keep their output buffer limits.
     private var changedPart: String {
         guard setting == .outputBufferLimit else { return new }
@@ -124,7 +135,7 @@ struct SettingChange {
         return OutputBufferLimit.list(in: new).filter { !kept.contains($0) }.map(\.reportedForm).joined(separator: " ")
     }
 
-    private var oldBufferLimits: [OutputBufferLimit] { old.map(OutputBufferLimit.list) ?? [] }
+    var oldBufferLimits: [OutputBufferLimit] { old.map(OutputBufferLimit.list) ?? [] }
 
     private var hostMemoryObstacle: SettingObstacle? {
         let total = figure("total_system_memory")
@@ -180,73 +191,6 @@ struct SettingChange {
             return isWriting && state.facts.areOnSameHost(otherNode, node) && server.mayShareDirectory(with: other)
                 && fileSettings.allSatisfy { other.value(of: $0) == server.value(of: $0) }
         }.keys.min()
-    }
-
-    // MARK: - Consequences
-
-    /// Whether the server may begin to write an AOF or an RDB file, which replaces any file of that name.
-    var startsPersistence: Bool {
-        if setting == .appendonly { return isNeeded && new == "yes" }
-        return setting == .save && !new.isEmpty && old?.isEmpty != false
-    }
-
-    /// Whether a restart after the change may start the server empty, or with data of any age.
-    ///
-    /// A server hides its command line, so `--appendonly yes` there can't be ruled out.
-    var endsPersistence: Bool { disablesAllPersistence || disablesAOF }
-
-    private var writesAOF: Bool { server?.value(of: "appendonly").map { $0 == "yes" } ?? (figure("aof_enabled") == 1) }
-
-    private var disablesAllPersistence: Bool {
-        disablesAOF && server?.value(of: "save") == ""
-            || isNeeded && setting == .save && new.isEmpty && !writesAOF
-    }
-
-    /// What clients or the data may suffer from the change; nil if the change is harmless.
-    func warning(in language: Language) -> String? {
-        guard isNeeded else { return nil }
-        if disablesAllPersistence {
-            return language.localized(
-                "persistence will be off: a master that restarts loses its data, as do its replicas"
-            )
-        }
-        switch setting {
-        case .appendonly where disablesAOF:
-            return language.localized(
-                """
-                with the AOF disabled, a restart will load the last RDB file, so run BGSAVE. Also remove --appendonly \
-                yes from any server's command line, because that option would load the outdated AOF
-                """
-            )
-        case .appendfsync where new == "always":
-            return language.localized("each write will wait for the disk")
-        case .appendfsync where old != "no":
-            return language.localized("a power failure will lose more of the recent writes")
-        case .maxmemory where number == 0:
-            return language.localized("without a limit, the server may use up the memory of its host")
-        case .evictionPolicy where new == "noeviction":
-            return language.localized("writes will be rejected when the memory is full")
-        case .evictionPolicy:
-            return language.localized("keys will be evicted when the memory is full")
-        case .minReplicas:
-            return mayLower
-                ? language.localized("writes will be accepted with fewer replicas than before")
-                : language.localized("a master with too few replicas will reject writes, also after a failover")
-        case .nodeTimeout where mayLower:
-            return language.localized("a master that stalls will be failed over sooner")
-        case .idleTimeout where mayTighten,
-            .replicationTimeout where mayLower,
-            .outputBufferLimit where tightensBufferLimit:
-            return language.localized("connections that exceed the new limit will be closed")
-        default: return nil
-        }
-    }
-
-    private var tightensBufferLimit: Bool {
-        zip(oldBufferLimits, OutputBufferLimit.list(in: new)).contains { old, new in
-            Self.tightens(old.hardBytes, to: new.hardBytes) || Self.tightens(old.softBytes, to: new.softBytes)
-                || new.softBytes > 0 && new.softSeconds < old.softSeconds
-        }
     }
 }
 

@@ -17,7 +17,7 @@ struct SettingPlanner {
     private let examination: Examination
     private let files: ConfigEdits
 
-    private var name: String { request.setting.rawValue }
+    private var name: String { request.setting }
 
     /// - Throws: if a member can't be examined, or does not have the setting.
     init(_ request: SettingRequest, in examination: Examination) throws(PlanningError) {
@@ -25,18 +25,20 @@ struct SettingPlanner {
         self.examination = examination
         files = ConfigEdits(examination.store, language: examination.language)
         changes = try Self.servers(having: request.setting, in: examination).compactMap {
-            SettingChange(of: request.setting.rawValue, on: $0, to: request.value)
+            SettingChange(of: request.setting, on: $0, to: request.value)
         }
     }
 
     /// The servers on which `set` changes a setting; throws if it refuses every value.
-    static func servers(having setting: ChangeableSetting, in examination: Examination) throws(PlanningError)
-        -> [NodeSample]
-    {
+    static func servers(having name: String, in examination: Examination) throws(PlanningError) -> [NodeSample] {
         let servers = try ChangeScope(examination).servers
-        if setting == .nodeTimeout, examination.isOutsideCluster { throw PlanningError(SettingObstacle.noCluster) }
-        let closed = servers.filter { $0.service != nil || $0.config?[setting.rawValue]?.text == nil }
+        if name.hasPrefix("cluster-"), examination.isOutsideCluster {
+            throw PlanningError(SettingObstacle.noCluster(setting: name))
+        }
+        let closed = servers.filter { $0.service != nil || $0.config?.settings.isEmpty != false }
         guard closed.isEmpty else { throw PlanningError(SettingObstacle.noConfigCommand(closed.map(\.name))) }
+        let lacking = servers.filter { $0.config?[name]?.text == nil }
+        guard lacking.isEmpty else { throw PlanningError(SettingObstacle.missingSetting(name, lacking.map(\.name))) }
         return servers
     }
 
@@ -55,7 +57,8 @@ struct SettingPlanner {
     /// - Throws: if the value can't be saved, or a restart would undo it.
     func plan() throws(PlanningError) -> RepairPlan {
         // The removal of a fence would revert the change.
-        if [WriteFence.countSetting, WriteFence.lagSetting].contains(name), let fenced = examination.fencedServer {
+        let isPartOfFence = [WriteFence.countSetting, WriteFence.lagSetting, WriteFence.markerSetting].contains(name)
+        if isPartOfFence, let fenced = examination.fencedServer {
             throw PlanningError(UnmetGoal.fenced(fenced))
         }
         var open: [SettingChange] = []
@@ -145,10 +148,11 @@ struct SettingPlanner {
 
     private func restartObstacle(to change: SettingChange, saved: SavedState) -> SettingObstacle? {
         let node = change.node
-        if let file = saved.includedFile, let value = saved.value,
-            request.setting.reportedForm(of: value, replacing: change.new) != change.new
-        {
-            return .includedFile(node, setting: request.setting, path: file)
+        if let file = saved.includedFile, let value = saved.value {
+            let included = CheckedSetting.reportedForm(of: value, for: name, replacing: change.new)
+            if !SettingText.areEqual(included, change.new, of: name) {
+                return .includedFile(node, setting: name, path: file)
+            }
         }
         let isOnCommandLine =
             examination.hosts.containers[node]?.start.settingNames?.contains(name) == true

@@ -1,30 +1,53 @@
 import ClusterModel
+package import Examination
+import Samples
 import UserText
 
 /// What `rcdoctor set` was asked to do.
 package struct SettingRequest: Sendable, Hashable, Codable {
-    package let setting: ChangeableSetting
+    /// The canonical name.
+    package let setting: String
     /// The value as the operator has written it, such as `4gb`.
     package let value: String
 
     /// - Throws: if `set` does not accept the setting, or no server accepts the value.
     package init(name: String, value: String) throws(PlanningError) {
+        let name = ConfigName.canonical(name)
         if ConfigName.isSecret(name) { throw PlanningError(SettingObstacle.secretSetting) }
-        guard let setting = ChangeableSetting(named: name) else {
-            let meant = didYouMean(name, among: ChangeableSetting.allCases.map(\.rawValue))
-            throw PlanningError(meant.map(SettingObstacle.misspelledSetting) ?? .otherSetting)
+        if let restriction = SettingRestriction(of: name), KnownDirectives.contains(name) {
+            throw PlanningError(SettingObstacle.restricted(name, restriction))
         }
-        if let expectation = setting.expectation(for: value) {
-            throw PlanningError(SettingObstacle.invalidValue(setting, expectation: expectation))
+        if let expectation = Self.expectation(for: value, of: name) {
+            let obstacle: SettingObstacle =
+                KnownDirectives.contains(name) ? .invalidValue(name, expectation: expectation) : .unprintableValue
+            throw PlanningError(obstacle)
         }
-        // In a printed command, a negative value would be read as an option.
-        if value.hasPrefix("-") {
-            throw PlanningError(SettingObstacle.invalidValue(setting, expectation: "a whole number, at least 0"))
-        }
-        self.setting = setting
+        setting = name
         self.value = value
     }
 
     /// The operands of `rcdoctor set`, not quoted.
-    package var arguments: [String] { [setting.rawValue, value] }
+    package var arguments: [String] { [setting, value] }
+
+    /// Throws unless the name is that of a setting which `set` takes.
+    ///
+    /// A request is recorded, so this must precede it: after a mistyped name, the value may be a password.
+    package func requireSetting(in examination: Examination) throws(PlanningError) {
+        if KnownDirectives.contains(setting) { return }
+        let names = examination.sample.nodes.lazy.compactMap(\.config).flatMap(\.settings).map(\.name)
+        guard names.contains(setting) else {
+            throw PlanningError(SettingObstacle.unknownSetting(meant: KnownDirectives.nearest(to: setting)))
+        }
+        if ["pass", "secret", "token"].contains(where: setting.contains) {
+            throw PlanningError(SettingObstacle.secretSetting)
+        }
+        if let restriction = SettingRestriction(of: setting) {
+            throw PlanningError(SettingObstacle.restricted(setting, restriction))
+        }
+    }
+
+    /// A description of the valid values; nil if `value` is one of them.
+    static func expectation(for value: String, of name: String) -> String? {
+        SettingTable.expectation(forValue: value, of: name) ?? CheckedSetting(rawValue: name)?.expectation(for: value)
+    }
 }

@@ -49,9 +49,9 @@ extension SettingSteps {
 }
 
 extension SettingChange {
-    /// The condition on the running value; none for other settings, whose values a server may rephrase.
+    /// The condition on the running value.
     fileprivate func hasValue(in values: [String]) -> [Condition] {
         let words = values.withoutDuplicates.map(CommandWord.text)
-        return setting == nil ? [] : [Condition(node, kind: .config(name: nameOnServer, oneOf: words))]
+        return [Condition(node, kind: .config(name: nameOnServer, oneOf: words))]
     }
 }

@@ -34,6 +34,7 @@ struct SettingCheck: SafetyCheck {
                 )
             )
         }
+        if let loss = change.loss(in: language) { verdict.markDestructive(because: loss) }
         if let warning = change.warning(in: language) { verdict.warn(warning) }
         if change.overcommitsHost(in: state) {
             verdict.warn(language.localized("the limits of the servers on this host will add up to more than its RAM"))

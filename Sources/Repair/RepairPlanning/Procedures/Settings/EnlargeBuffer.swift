@@ -21,7 +21,7 @@ struct EnlargeBuffer: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["tunable"]?.nodeName),
-            let setting = finding.row["name"]?.text.flatMap(ChangeableSetting.init(named:))
+            let setting = finding.row["name"]?.text.flatMap(CheckedSetting.init(named:))
         else { return ProcedureResult() }
         let servers = examination.peers(of: master)
         let bytes = size(for: finding, on: Set(servers.map(\.name)), in: examination)
@@ -39,7 +39,7 @@ struct EnlargeBuffer: Procedure {
         return ProcedureResult(steps: steps)
     }
 
-    private func title(raising setting: ChangeableSetting, to bytes: Int) -> String {
+    private func title(raising setting: CheckedSetting, to bytes: Int) -> String {
         "raise \(setting.rawValue) to \(Formatter.bytes(Int64(bytes))) on every node that may be a master"
     }
 
@@ -56,7 +56,7 @@ struct EnlargeBuffer: Procedure {
     }
 
     /// Nil if the buffer is large enough already, or if its size is unknown.
-    private func change(of setting: ChangeableSetting, on server: NodeSample, toAtLeast bytes: Int) -> SettingChange? {
+    private func change(of setting: CheckedSetting, on server: NodeSample, toAtLeast bytes: Int) -> SettingChange? {
         guard let current = server.config?[setting.rawValue]?.text else { return nil }
         var value = Int(current).map { String(max($0, bytes)) }
         if let limit = OutputBufferLimit.list(in: current).first(where: { $0.clientClass == .replica }) {

@@ -1,11 +1,10 @@
 import ClusterModel
 
-/// The settings that `rcdoctor set` accepts; docs/reference/settings.md lists their order and their checks.
-package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
+/// The settings whose new values are checked against each server; docs/guides/settings.md lists the checks.
+enum CheckedSetting: String {
     case maxmemory
     case evictionPolicy = "maxmemory-policy"
     case appendonly
-    case appendfsync
     case save
     case backlogSize = "repl-backlog-size"
     case replicationTimeout = "repl-timeout"
@@ -13,23 +12,16 @@ package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
     case nodeTimeout = "cluster-node-timeout"
     case outputBufferLimit = "client-output-buffer-limit"
     case maxclients
-    case idleTimeout = "timeout"
-    case slowlogThreshold = "slowlog-log-slower-than"
-
-    /// All names, separated by commas.
-    package static var names: String { allCases.map(\.rawValue).joined(separator: ", ") }
+    case pingPeriod = "repl-ping-replica-period"
+    case maxLag = "min-replicas-max-lag"
+    case clientMemory = "maxmemory-clients"
+    case busBufferLimit = "cluster-link-sendbuf-limit"
 
     /// Finds a setting by any of its names, such as `min-slaves-to-write`.
     init?(named name: String) { self.init(rawValue: ConfigName.canonical(name)) }
 
-    /// A description of the valid values; nil if `value` is one of them.
+    /// A description of the sensible values, if the servers accept `value` but it is not one of them.
     func expectation(for value: String) -> String? {
-        // Quotes, escapes and line breaks are never valid, and must not be read as the syntax of a config file.
-        let isPlain = value.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || " -".contains($0)) }
-        // A server reads an empty size as 0, so an unset shell variable would remove the limit.
-        let argument = isPlain && (!value.isEmpty || self == .save) ? value : "?"
-        let directive = ConfigFile(text: "\(rawValue) \"\(argument)\"").directives.first
-        if let expectation = directive.flatMap(SettingTable.expectation) { return expectation }
         switch self {
         case .backlogSize:
             // Redis 6.2.6 to 8.8.0 and Valkey 9.1.0 silently raise a smaller value.
@@ -39,22 +31,28 @@ package enum ChangeableSetting: String, Sendable, CaseIterable, Codable {
                 limit.softSeconds >= 0 && [limit.hardBytes, limit.softBytes].allSatisfy { $0 == 0 || $0 >= 1 << 20 }
             }
             return arePlausible ? nil : "a class, two sizes that are 0 or at least 1mb, and seconds"
+        case .clientMemory, .busBufferLimit:
+            let isTiny = SettingText.bytes(value).map((1..<1 << 20).contains) == true
+            return isTiny ? "0, or a size of at least 1mb" : nil
         default: return nil
         }
     }
 
-    /// A valid value as CONFIG GET reports it: in lower case, and with sizes in bytes.
+    /// A valid value of any setting as CONFIG GET reports it: in lower case, and with sizes in bytes.
     ///
-    /// - Parameter current: the running value; the client classes that `value` does not name keep their limits.
-    func reportedForm(of value: String, replacing current: String) -> String {
-        switch self {
+    /// - Parameters:
+    ///   - value: as CONFIG SET takes it.
+    ///   - name: the canonical name.
+    ///   - current: the running value; the client classes that `value` does not name keep their limits.
+    static func reportedForm(of value: String, for name: String, replacing current: String) -> String {
+        switch Self(rawValue: name) {
         case .outputBufferLimit:
             let limits = OutputBufferLimit.list(in: current) + OutputBufferLimit.list(in: value)
             return [OutputBufferLimit.ClientClass.normal, .replica, .pubsub].compactMap { clientClass in
                 limits.last { $0.clientClass == clientClass }?.reportedForm
             }.joined(separator: " ")
         case .save: return value.split(separator: " ").compactMap { Int($0)?.description }.joined(separator: " ")
-        default: return SettingText.normalized(value, of: rawValue)
+        default: return SettingTable.isCaseSensitive(name) ? value : SettingText.normalized(value, of: name)
         }
     }
 }
