@@ -6,7 +6,7 @@ import Facts
 enum Version {
     /// The release date, as YYYY-MM-DD.
     static let date = "2027-01-05"
-    static let text = "2.0.0"
+    static let text = "3.0.0"
 
     /// The output of `--version`: the build, and the versions of the system libraries in use.
     static var summary: String {

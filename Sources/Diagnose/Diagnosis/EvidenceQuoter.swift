@@ -23,7 +23,8 @@ final class EvidenceQuoter {
             try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')") ?? false
     }
 
-    func quote(_ evidence: [RuleEvidence], for row: ResultRow) throws -> [Evidence] {
+    /// The lines of evidence for a row of the rule, in the rule's language.
+    func quote(_ evidence: [RuleEvidence], of rule: Rule, for row: ResultRow) throws -> [Evidence] {
         let lines = try evidence.flatMap { item in
             switch item {
             case .info(let column, let field): try info(field, of: row[column]?.text)
@@ -31,7 +32,14 @@ final class EvidenceQuoter {
             case .text(let source, let text): try quoteTemplate(Template(source), text: Template(text), row: row)
             }
         }
-        return lines.map { Evidence(source: $0.source.withReadableServerNames, text: $0.text.withReadableServerNames) }
+        let translation = try EvidenceTranslation(of: rule, for: row, labels: labels)
+        return lines.map { line in
+            let readable = Evidence(
+                source: line.source.withReadableServerNames,
+                text: line.text.withReadableServerNames
+            )
+            return translation.applied(to: readable)
+        }
     }
 
     /// Text that refers to an unknown value proves nothing and is omitted.
@@ -43,11 +51,13 @@ final class EvidenceQuoter {
         return [Evidence(source: origin, text: text.filled(with: row))]
     }
 
+    static let filesSuffix = ", according to its files"
+
     /// Rewords a source for a scan of files; nil for a command or a connection attempt, since none was made.
     private static func inFiles(_ source: String) -> String? {
         // These only list what the files set.
         if let command = source.firstRange(of: #/ (CONFIG GET|ACL LIST)/#) {
-            return source[..<command.lowerBound] + ", according to its files"
+            return source[..<command.lowerBound] + filesSuffix
         }
         let isRequest = source.contains(#/^connect |(^| )(?!TLS|RDB|AOF)[A-Z]{3,}( |,|$)/#)
         return isRequest && !source.hasPrefix("/") ? nil : source

@@ -32,10 +32,11 @@ extension Finding {
         let assumption = assumptions.clause(for: rule, row: row)
         let isAssumed = assumption != nil
         let quoted = labels.isEmpty ? worded : row.replacingCodes(using: rule)
-        var evidence = try quoter.quote(rule.evidence.filter { topology == .cluster || !$0.needsCluster }, for: quoted)
+        let applicable = rule.evidence.filter { topology == .cluster || !$0.needsCluster }
+        var evidence = try quoter.quote(applicable, of: rule, for: quoted)
         // Evidence that does not come from a file would only restate the assumption.
         let isModelled = isAssumed && row["assumption"]?.text == nil
-        if isModelled { evidence.removeAll { !$0.source.contains("/") } }
+        if isModelled { evidence.removeAll { !$0.englishSource.contains("/") } }
         if isModelled || quoter.isPredicted && evidence.isEmpty {
             evidence += try quoter.roles(of: nodes)
         }

@@ -148,12 +148,23 @@ extension NodeLabels {
 /// A quotation that proves a finding.
 package struct Evidence: Sendable, Hashable {
     /// The node and command quoted: `127.0.0.1:9004 INFO replication`.
-    package let source: String
-    package let text: String
+    package private(set) var source: String
+    package private(set) var text: String
+    /// For decisions, which must not depend on the language of the report.
+    let englishSource, englishText: String
 
     package init(source: String, text: String) {
-        self.source = source.printable
-        self.text = text.printable
+        englishSource = source.printable
+        englishText = text.printable
+        self.source = englishSource
+        self.text = englishText
+    }
+
+    func translated(source: String, text: String) -> Evidence {
+        var evidence = self
+        evidence.source = source.printable
+        evidence.text = text.printable
+        return evidence
     }
 }
 

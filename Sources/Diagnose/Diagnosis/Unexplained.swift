@@ -10,8 +10,8 @@ enum Unexplained {
         guard findings.contains(where: \.rule.isFallback) else { return [] }
         let others = findings.filter { !$0.rule.isFallback && !$0.rule.isSuspect }
         let unhealthy = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))
-        let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.text)
-        let evidence = others.flatMap(\.evidence).map(\.text)
+        let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.englishText)
+        let evidence = others.flatMap(\.evidence).map(\.englishText)
         func isQuoted(_ row: ResultRow) -> Bool {
             row["text"]?.text.map { text in evidence.contains { $0.contains(text) } } ?? false
         }

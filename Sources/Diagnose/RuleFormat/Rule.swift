@@ -91,6 +91,8 @@ package struct Rule: Sendable, Hashable {
     package var customFile: String?
     /// The language of its texts.
     package var languageCode = "en"
+    /// For the English templates of evidence that rcdoctor words itself, those in the language of its texts.
+    package var evidenceTranslations: [String: String] = [:]
     /// For a column that holds codes, the template that a placeholder prints for each code.
     package var words: [String: [String: String]] = [:]
 

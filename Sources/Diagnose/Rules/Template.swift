@@ -116,8 +116,8 @@ package struct Template: Sendable, Hashable {
     }
 
     /// The text for one row as the source of a quotation, in which only `{column:address}` keeps its address.
-    package func filled(asSourceWith row: ResultRow, labels: NodeLabels) -> String {
-        let text = filled(with: row)
+    package func filled(asSourceWith row: ResultRow, in language: Language = .english, labels: NodeLabels) -> String {
+        let text = filled(with: row, in: language)
         if labels.isEmpty { return text }
         return labels.excludingAddresses(in: addresses(in: row)).applied(to: text)
     }

@@ -46,6 +46,24 @@ import Testing
         #expect(finding.impact == "\(node) serves nobody; nothing is saved")
     }
 
+    @Test("rcdoctor's own words are translated, also those of a query, and a server's words are not")
+    func translation() throws {
+        let store = try FactStore()
+        try store.add([NodeFact.sample("h:1")])
+        try store.add([SecretFact(node: "h:1", name: "masterauth", isSet: false)])
+        var rule = SampleRule.rule("a/b", sql: "SELECT node, 2 AS tries, 'AUTH to ' || node AS source FROM node")
+        rule.evidence = [
+            .text(source: "{source}", text: "NOAUTH Authentication required."),
+            .text(source: "{node}", text: "{tries:plural(attempt)} failed"), .config(node: "node", name: "masterauth"),
+        ]
+        var texts = RuleTexts()
+        texts.evidence = ["AUTH to {node}": "向 {node} 发送 AUTH", "{tries:plural(attempt)} failed": "{tries:number} 次失败"]
+        let outcomes = try RuleEngine(store: store).evaluate([rule.translated(by: texts, languageCode: "zh")])
+        let evidence = try #require(Diagnosis(outcomes: outcomes, store: store).findings.first).evidence
+        #expect(evidence.map(\.source) == ["向 h:1 发送 AUTH", "h:1", "h:1 CONFIG GET masterauth"])
+        #expect(evidence.map(\.text) == ["NOAUTH Authentication required.", "2 次失败", "masterauth <未设置>"])
+    }
+
     @Test("lines of INFO and settings are quoted word for word")
     func quoted() throws {
         #expect(

@@ -72,6 +72,7 @@ import Testing
             ("丢失了 {count:number} 个槽", "丢失了槽", "3:12: error: the translation lacks the placeholder {count}"),
             ("{count:number} 个", "{count:number} {nodes} 个", "3:12: error: {nodes} is not in the English text"),
             ("{count:number} 个", "{count:plural(slot)} 个", "plural inflects English words; write {count:number}"),
+            ("  words:", "  evidence: { was reworded: 已改写 }\n  words:", "the rule has no text for"),
             ("{seconds:duration}", "{seconds:bytes}", "{seconds} is formatted differently"),
             ("{seconds:duration}", "{seconds:hours}", "unknown formatter"),
             ("    - 把它们带到 {node}\n", "", "has 3 texts under fix, and 2 are translated"),

@@ -173,7 +173,7 @@ extension RealClusters {
                 }
                 let corrected = try edit(server, replacing: "slower-than -1", with: "slower-than 10000")
                 let finished = try await group.doctor("fix", "--resume", "--yes")
-                #expect(!finished.output.contains("CONFIG REWRITE   not done"), "\(finished.text)")
+                #expect(finished.exit == 0, "\(finished.text)")
                 #expect(server.directory.read("redis.conf") == corrected)
             }
         }

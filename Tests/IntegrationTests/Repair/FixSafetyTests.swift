@@ -110,7 +110,8 @@ extension RealClusters {
                     let scan = try await cluster.scan(from: [name])
                     reports.insert(scan.report.findings.map { "\($0.rule) \($0.message)" }.sorted())
                     let plan = try await cluster.doctor("fix", name)
-                    #expect(!plan.output.contains("CONFIG SET maxmemory 0   "), "\(plan.text)")
+                    let changes = plan.output.split(separator: "\n").filter { !$0.contains("undo") }
+                    #expect(!changes.contains { $0.contains(/SET\s+maxmemory\s+0\b/) }, "\(plan.text)")
                     let lines = plan.output.split(separator: "\n").dropFirst().filter { !$0.contains("rcdoctor fix ") }
                     plans.insert(lines.joined(separator: "\n"))
                 }

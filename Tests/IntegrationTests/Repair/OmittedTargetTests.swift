@@ -37,6 +37,47 @@ extension RealClusters {
             }
         }
 
+        @Test("a watch under another address is not a second cluster")
+        func watchedUnderAnotherAddress() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let watch = try group.startDoctor(["watch", "localhost:\(group[1].port)"])
+                try await wait(for: "the record of the watch") {
+                    try await group.shell("grep -rl localhost \(group.directory.path) | grep -q recent").exit == 0
+                }
+                watch.process.signal(SIGINT)
+                _ = try await watch.end()
+                _ = try await group.doctor("scan", group[0].name)
+                let fix = try await group.doctor("fix", "--apply", "--yes")
+                #expect(fix.exit == 0, "\(fix.text)")
+            }
+        }
+
+        @Test("a name selects the journal to resume, and a list supplies its only cluster")
+        func namedCluster() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let list = ["--clusters", group.directory.file("clusters.yaml")]
+                let entry = "clusters:\n  - { name: shop, nodes: ['\(group[0].name)'] }\n"
+                try group.directory.write(entry, to: "clusters.yaml")
+                #expect(try await group.doctor(["status"] + list).output.contains(group[1].name))
+                _ = try await group.doctor(
+                    ["set", "shop", "timeout", "600", "--apply", "--yes"] + list,
+                    environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"]
+                )
+                try await TestCluster.withDaemons(nodes: 1) { other in
+                    let change = try await group.doctor("set", other[0].name, "timeout", "300", "--apply", "--yes")
+                    try #require(change.exit == 0, "\(change.text)")
+                }
+                let resumed = try await group.doctor(["fix", "shop", "--resume", "--yes"] + list)
+                #expect(resumed.exit == 0, "\(resumed.text)")
+                #expect(try group.settings("timeout") == ["600", "600"])
+
+                try group.directory.write(entry + "  - { name: cart, nodes: [':1'] }\n", to: "clusters.yaml")
+                let ambiguous = try await group.doctor(["scan"] + list)
+                #expect(ambiguous.exit == 64)
+                #expect(ambiguous.errors.contains("shop, cart"))
+            }
+        }
+
         @Test("after a refused connection, fix names the missing option instead of itself")
         func refusedConnection() async throws {
             try await TestCluster.withDaemons(nodes: 1) { group in

@@ -15,10 +15,8 @@ struct JournalArguments {
             throw CommandError(.usage, "--resume reads the node addresses from a file. Do not specify nodes.")
         }
         cluster = try ClusterOptions((name.map { [$0] } ?? []) + others.dropFirst(), flags: flags)
-        journal =
-            try resumes
-            ? JournalFinder.journalToResume(others.first, for: policy)
-            : JournalFinder.journal(others.first, for: policy)
+        let finder = JournalFinder(cluster: cluster, policy: policy)
+        journal = try resumes ? finder.journalToResume(others.first) : finder.journal(others.first)
         if let recorded = journal.cluster {
             try cluster.requireEntry(toInclude: recorded.targets, from: journal.path)
         }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Examination
 import Foundation
 import Localization
 import Platform
@@ -6,7 +7,11 @@ import RepairExecution
 import RepairPlanning
 
 /// Finds the journals of earlier repairs, for `--resume` and `--undo`.
-enum JournalFinder {
+struct JournalFinder {
+    /// Has an entry if the operator has named the cluster.
+    let cluster: ClusterOptions
+    let policy: ConfirmationPolicy
+
     /// Runs `work`, and rethrows any error with the exit status of unreadable input.
     static func reading<Value>(_ work: () throws -> Value) throws -> Value {
         do {
@@ -16,14 +21,19 @@ enum JournalFinder {
         }
     }
 
-    /// Returns the journal at `path`, or else the newest unfinished one of the most recently repaired cluster.
-    static func journalToResume(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
-        if path == nil, let resumable = RepairHistory().latestResumable { return try assume(resumable, for: policy) }
-        return try journal(path, for: policy)
+    /// Returns the journal at `path`, or else the newest unfinished one of the named or the last repaired cluster.
+    func journalToResume(_ path: String?) throws -> Journal {
+        guard path == nil else { return try journal(path) }
+        let history = RepairHistory()
+        if let seeds = cluster.entry?.seeds, !seeds.isEmpty {
+            let members = (seeds + ScanStore.neighbours(of: seeds)).map(\.description)
+            if let own = history.latestResumable(among: members) { return own }
+        }
+        return try history.latestResumable.map(assume) ?? journal(nil)
     }
 
     /// Returns the journal at `path`, or else that of the last request.
-    static func journal(_ path: String?, for policy: ConfirmationPolicy) throws -> Journal {
+    func journal(_ path: String?) throws -> Journal {
         if let path, !path.contains("/"), path.contains(":"), !FileManager.default.fileExists(atPath: path) {
             guard let journal = RepairHistory().latest(of: try Target(path).endpoint.description) else {
                 throw CommandError(
@@ -67,14 +77,14 @@ enum JournalFinder {
                     """
             )
         }
-        return try assume(Journal(path: journal), for: policy)
+        return try assume(Journal(path: journal))
     }
 
     /// Returns a journal that the operator has not named; throws if another cluster may have been meant.
-    private static func assume(_ journal: Journal, for policy: ConfirmationPolicy) throws -> Journal {
-        // The caller reports a journal that can't be read.
-        if let cluster = journal.cluster {
-            try RecentClusters.requireNoOther(than: cluster, selectedBy: ShellWord.quoted(journal.path), for: policy)
+    private func assume(_ journal: Journal) throws -> Journal {
+        // The caller reports a journal that can't be read, or that belongs to another cluster than the name.
+        if let assumed = journal.cluster, cluster.entry?.seeds.isEmpty != false {
+            try RecentClusters.requireNoOther(than: assumed, selectedBy: ShellWord.quoted(journal.path), for: policy)
         }
         return journal
     }

@@ -25,11 +25,16 @@ enum RecentClusters {
 
     /// Records that a command has examined, or has tried to examine, these addresses or paths.
     static func record(_ targets: [some CustomStringConvertible], nodes: [NodeSample] = []) {
+        let hasFailed = !nodes.isEmpty && nodes.allSatisfy { [.refused, .unresolvable].contains($0.state) }
+        record(targets, members: nodes.map(\.name.text) + nodes.compactMap(\.id?.text), hasFailed: hasFailed)
+    }
+
+    /// Records a visit that has found these addresses and node IDs, which link it to visits under other addresses.
+    static func record(_ targets: [some CustomStringConvertible], members: [String], hasFailed: Bool = false) {
         // MCP tools must leave no state.
         guard Program.subcommand != nil, let directory, let name = targets.first?.description else { return }
-        let identifiers = targets.map(\.description) + nodes.map(\.name.text) + nodes.compactMap(\.id?.text)
-        let hasFailed = !nodes.isEmpty && nodes.allSatisfy { [.refused, .unresolvable].contains($0.state) }
-        let visit = Visit(name: name, identifiers: Set(identifiers), time: .now, hasFailed: hasFailed)
+        let identifiers = Set(targets.map(\.description) + members)
+        let visit = Visit(name: name, identifiers: identifiers, time: .now, hasFailed: hasFailed)
         // Each target has a file of its own, so that concurrent commands lose no record.
         let file = (name.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "").suffix(200)
         // Without a writable state directory, no journal can be written either, so no change will run.

@@ -209,7 +209,14 @@ struct KeysCommand: ResultCommand, ClusterFlags {
         case .terminal: Data(KeysText(report, style: style).text.utf8)
         case .json: try KeysJSON.data(report)
         case .csv: Data(KeysCSV.text(report).utf8)
-        case .html: Data(KeysPage(report, language: style.language).text.utf8)
+        case .html: Data(KeysPage(report, of: subject(of: report), at: .now, language: style.language).text.utf8)
         }
+    }
+
+    /// The name of the cluster, or else what was read; a target may be a URI with a password.
+    private func subject(of report: KeyReport) -> String {
+        targets.first(where: isClusterName)
+            ?? report.sources.prefix(3).map { report.pods[$0.name] ?? $0.name }.joined(separator: " ")
+            + (report.sources.count > 3 ? " …" : "")
     }
 }

@@ -52,8 +52,12 @@ struct ClusterOptions: Sendable {
         try self.init(entry, targets: targets.filter { $0 != entry?.name }, flags: flags, prefersEntry: false)
     }
 
-    /// The default target: the practice cluster if it runs, else the server of this host.
+    /// The default target: the only cluster of `--clusters`, else the practice cluster, else the server of this host.
     init(defaultFor flags: some ClusterFlags) throws {
+        if let file = flags.connection.clusters {
+            try self.init([NamedCluster.onlyName(in: file)], flags: flags)
+            return
+        }
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }
         let endpoint = running ?? Target.defaultServer

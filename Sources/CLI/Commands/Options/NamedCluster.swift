@@ -35,6 +35,16 @@ struct NamedCluster {
         throw CommandError(.usage, "\(path) has no cluster named '\(first)'. Expected one of \(known).")
     }
 
+    /// The name of the cluster in a list that the operator has given without a target; throws if there are several.
+    static func onlyName(in file: String) throws -> String {
+        let names = try read(file).map(\.name)
+        guard let name = names.first, names.count == 1 else {
+            let list = names.joined(separator: ", ")
+            throw CommandError(.usage, "\(file) lists several clusters. Add one of these names to the command: \(list)")
+        }
+        return name
+    }
+
     /// Whether a word is the name of a cluster, which has precedence over a file or directory of that name.
     static func isName(_ word: String, in file: String?) -> Bool {
         // An invalid list is reported when the targets are resolved.

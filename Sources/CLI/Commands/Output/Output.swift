@@ -30,7 +30,14 @@ enum Output {
     }
 
     /// Prints text for people; whatever a caller has missed, no control character reaches their terminal.
-    static func result(_ text: String) { result(Data(TerminalText.guarded(text).utf8)) }
+    static func result(_ text: String) {
+        var text = TerminalText.guarded(text)
+        // Programs that read the output expect each command on one line.
+        if isatty(streams.result) == 1 {
+            text = CommandFolding.applied(to: text, width: TerminalStyle.columns(of: streams.result))
+        }
+        result(Data(text.utf8))
+    }
 
     /// Prints to the result of the current task, from any thread.
     static var resultPrinter: @Sendable (Data) -> Void {

@@ -70,6 +70,8 @@ struct ReportWriter {
         report.followsRepair = followsRepair
         if let customOutput {
             Output.result(try customOutput(report))
+        } else if flags.format == .terminal {
+            Output.result(terminalText(of: report, style: style))
         } else {
             Output.result(try render(report, as: flags.format, style: style))
         }
@@ -97,9 +99,12 @@ struct ReportWriter {
         case .sarif: try SARIFReport.data(report)
         case .junit: Data(JUnitReport(report).text.utf8)
         case .prometheus: Data(PrometheusReport(report).text.utf8)
-        case .terminal where flags.brief: Data(TerminalText.guarded(BriefReport(report, style: style).text).utf8)
-        case .terminal:
-            Data(TerminalText.guarded(TerminalReport(report, style: style, verbose: flags.verbose).text).utf8)
+        case .terminal: Data(TerminalText.guarded(terminalText(of: report, style: style)).utf8)
         }
+    }
+
+    private func terminalText(of report: Report, style: TerminalStyle) -> String {
+        flags.brief
+            ? BriefReport(report, style: style).text : TerminalReport(report, style: style, verbose: flags.verbose).text
     }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Capture
 import ClusterModel
+import Derivations
 import Examination
 import Foundation
 import History
@@ -94,7 +95,6 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
 
     private func watch() async throws {
         let clusters = try await watchedClusters()
-        for cluster in clusters { RecentClusters.record(cluster.seeds) }
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let symptoms = try SymptomBook(ruleFlags)
         let histories = try noHistory ? nil : HistoryCommand.directory(create: true)
@@ -110,7 +110,8 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
                 try Alertmanager($0, cluster: cluster.name, reportFailure: Self.printWarning)
             }
             // Spread the clusters evenly over the scan interval.
-            return Job(name: cluster.name, plan: plan, alerts: alerts, delay: plan.every * index / clusters.count)
+            let delay = plan.every * index / clusters.count
+            return Job(name: cluster.name, seeds: cluster.seeds, plan: plan, alerts: alerts, delay: delay)
         }
 
         let work = Task {
@@ -128,6 +129,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
     /// The watch of one cluster, with its reports and alerts.
     private struct Job {
         let name: String
+        let seeds: [Endpoint]
         let plan: Watch.Plan
         let alerts: [Alertmanager]
         let delay: Duration
@@ -135,11 +137,17 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
         func run(_ screen: WatchScreen, site: WatchSite?, hook: ChangeHook?) async {
             var watch = Watch(plan)
             var pause = delay
+            var recordedMembers: [String]?
             // As a child task, a running hook ends with the watch.
             await withDiscardingTaskGroup { hooks in
                 hooks.addTask { [outages = watch.outageEvents] in await announce(outages, on: screen, hook: hook) }
                 while await plan.clock.wait(for: pause), let round = await watch.scan() {
                     let events = round.events.filter { $0.outage == nil }
+                    if recordedMembers?.isEmpty != false {
+                        let members = round.nodes?.nodes.flatMap { [$0.address, $0.id].compactMap(\.self) } ?? []
+                        if members != recordedMembers { RecentClusters.record(seeds, members: members) }
+                        recordedMembers = members
+                    }
                     screen.show(events, of: name)
                     screen.showStatus(after: round, of: name)
                     site?.consume(round, of: name, history: watch.history)

@@ -46,13 +46,16 @@ package struct Difference: Sendable {
     }
 
     package static func changes(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
+        let nodeChanges = nodeChanges(before, to: after)
+        let upgraded = Set(nodeChanges.filter { $0.kind == .version }.flatMap(\.nodes))
         let found =
-            memberChanges(before, to: after) + nodeChanges(before, to: after)
-            + settingChanges(.setting, from: before.settings, to: after.settings)
+            memberChanges(before, to: after) + nodeChanges
+            + settingChanges(.setting, from: before.settings, to: after.settings, upgraded: upgraded)
             + settingChanges(
                 .password,
                 from: before.secrets.mapValues { $0.mapValues(Self.passwordState) },
-                to: after.secrets.mapValues { $0.mapValues(Self.passwordState) }
+                to: after.secrets.mapValues { $0.mapValues(Self.passwordState) },
+                upgraded: upgraded
             )
         let order = Dictionary(
             uniqueKeysWithValues: Change.Kind.allCases.enumerated().map { ($0.element, $0.offset) }
@@ -108,11 +111,13 @@ package struct Difference: Sendable {
 
     /// Merges identical changes on several nodes.
     ///
-    /// A password in a snapshot is `set` or `not set`.
+    /// A password in a snapshot is `set` or `not set`. On the `upgraded` nodes, whose version has changed, a setting
+    /// that only one of the versions has is not a change.
     private static func settingChanges(
         _ kind: Change.Kind,
         from before: [String: [ComparedCluster.Setting: String]],
-        to after: [String: [ComparedCluster.Setting: String]]
+        to after: [String: [ComparedCluster.Setting: String]],
+        upgraded: Set<String>
     ) -> [Change] {
         struct Key: Hashable {
             let setting: String
@@ -125,6 +130,7 @@ package struct Difference: Sendable {
             let origins = Set(old.keys.map(\.origin)).intersection(new.keys.map(\.origin))
             for setting in Set(old.keys).union(new.keys) where origins.contains(setting.origin) {
                 guard old[setting] != new[setting] else { continue }
+                if setting.isLive, upgraded.contains(node), old[setting] == nil || new[setting] == nil { continue }
                 if !setting.isLive, repeatsRuntimeValue(setting, settings: old),
                     repeatsRuntimeValue(setting, settings: new)
                 {

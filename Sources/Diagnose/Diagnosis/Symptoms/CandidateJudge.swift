@@ -85,8 +85,8 @@ struct CandidateJudge {
     func repeatsMessage(_ finding: Finding) -> Bool {
         !finding.evidence.isEmpty
             && finding.evidence.allSatisfy {
-                (diagnosis.isFromPastedText || $0.source.hasPrefix(InputFact.messageName))
-                    && complaint.isRepeated(in: $0.text)
+                (diagnosis.isFromPastedText || $0.englishSource.hasPrefix(InputFact.messageName))
+                    && complaint.isRepeated(in: $0.englishText)
             }
     }
 

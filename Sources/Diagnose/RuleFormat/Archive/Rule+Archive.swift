@@ -38,7 +38,7 @@ extension RuleTexts: Archivable {
     package static var blank: Self { RuleTexts() }
     package mutating func transfer(with archive: inout RuleArchive) {
         archive.transfer(&self, fields: \.title, \.message, \.cause, \.impact, \.explain, \.fixes, \.words, \.cases)
-        archive.transfer(&self, fields: \.restsOn)
+        archive.transfer(&self, fields: \.restsOn, \.evidence)
     }
 }
 

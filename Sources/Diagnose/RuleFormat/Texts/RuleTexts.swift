@@ -10,6 +10,8 @@ package struct RuleTexts: Sendable, Hashable {
     package var fixes: [String] = []
     /// By column and code, as in `Rule.words`.
     package var words: [String: [String: String]] = [:]
+    /// As in `Rule.evidenceTranslations`.
+    package var evidence: [String: String] = [:]
     package var cases: [String: RuleTexts] = [:]
 
     package init() {}
@@ -43,6 +45,7 @@ extension Rule {
         rule.explain = texts.explain ?? explain
         rule.words.merge(texts.words) { $0.merging($1) { $1 } }
         rule.fixes = texts.translate(fixes)
+        rule.evidenceTranslations = texts.evidence
         for (index, original) in cases.enumerated() {
             guard let texts = texts.cases[original.name] else { continue }
             rule.cases[index].title = texts.title ?? original.title

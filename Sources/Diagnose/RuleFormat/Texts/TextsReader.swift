@@ -3,7 +3,7 @@ import UserText
 /// Reads a file of texts: a mapping of rule names to title, message, impact, explain and fix.
 package enum TextsReader {
     private static let caseKeys = ["title", "message", "cause", "rests_on", "impact", "fix"]
-    private static let keys = caseKeys + ["explain", "words", "cases"]
+    private static let keys = caseKeys + ["explain", "words", "evidence", "cases"]
 
     /// - Parameter file: the file name used in messages; it determines the language.
     /// - Throws: `InvalidRulesError`, all of them at once.
@@ -48,6 +48,10 @@ package enum TextsReader {
         result.explain = map.optionalString("explain")
         result.fixes = map.strings("fix")
         result.words = RuleReader.words(map)
+        for (english, value) in map.named("evidence") {
+            map.context.recordPosition(map.path("evidence.\(english)"), for: value)
+            result.evidence[english] = map.context.string(value, key: "evidence")
+        }
         return result
     }
 }

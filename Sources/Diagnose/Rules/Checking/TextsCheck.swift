@@ -54,12 +54,25 @@ package struct TextsCheck {
         for unknown in Set(texts.cases.keys).subtracting(rule.cases.map(\.name)).sorted() {
             report("\(name).cases.\(unknown)", message: "the rule has no case '\(unknown)'")
         }
+        checkEvidence(texts.evidence, of: rule, name: name)
         for column in Set(texts.words.keys).union(rule.words.keys).sorted() {
             let here = texts.words[column] ?? [:]
             let there = rule.words[column] ?? [:]
             for code in Set(here.keys).union(there.keys).sorted() {
                 compare(here[code], original: there[code], path: "\(name).words.\(column).\(code)")
             }
+        }
+    }
+
+    /// Evidence may quote a server, so not all of it needs a translation.
+    private mutating func checkEvidence(_ translations: [String: String], of rule: Rule, name: String) {
+        let templates = (rule.evidence + rule.cases.flatMap { $0.evidence ?? [] }).flatMap { item -> [String] in
+            if case .text(let source, let text) = item { [source, text] } else { [] }
+        }
+        let isWordedByQuery = templates.contains { $0.wholeMatch(of: /\{\w+\}/) != nil }
+        for (english, translation) in translations.sorted(by: <) {
+            let isInRule = isWordedByQuery || templates.contains(english)
+            compare(translation, original: isInRule ? english : nil, path: "\(name).evidence.\(english)")
         }
     }
 

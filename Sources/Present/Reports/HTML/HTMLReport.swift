@@ -2,6 +2,7 @@ import Diagnosis
 import Localization
 import RuleFormat
 import Rules
+import Samples
 
 /// The report as a self-contained HTML page that works offline and without JavaScript.
 package struct HTMLReport {
@@ -27,7 +28,7 @@ package struct HTMLReport {
         <meta name="color-scheme" content="light dark">
         <meta name="referrer" content="no-referrer">
         <link rel="icon" href="data:,">
-        <title>rcdoctor: \(HTML.text(verdict)), \(HTML.text(targets))</title>
+        <title>\(HTML.text(targets)): \(HTML.text(verdict)) · rcdoctor</title>
         <style nonce="\(nonce)">\(PageFiles.style)</style>
         </head>
         <body data-copy="\(copy)" data-copied="\(language.localized("Copied"))" \
@@ -70,7 +71,10 @@ package struct HTMLReport {
 
     private var verdict: String { language.name(of: report.diagnosis.verdict) }
 
-    private var targets: String { String(report.labels[report.source.targets].joined(separator: " ").prefix(200)) }
+    private var targets: String {
+        let addresses = report.labels[report.source.targets].joined(separator: " ")
+        return String((report.connection.cluster?.name ?? addresses).prefix(200))
+    }
 
     private var header: String {
         let started = report.source.startTime

@@ -1,4 +1,4 @@
-import Foundation
+package import Foundation
 package import Keyspace
 package import Localization
 
@@ -14,9 +14,18 @@ package struct KeysPage {
     private static let colours = 8
 
     private let report: KeyReport
+    private let subject: String
+    private let time: String
     private let language: Language
 
-    package init(_ report: KeyReport, language: Language) {
+    /// - Parameters:
+    ///   - report: the figures.
+    ///   - subject: the cluster's name, or the targets.
+    ///   - time: when the keys were read.
+    ///   - language: that of the page.
+    package init(_ report: KeyReport, of subject: String, at time: Date, language: Language) {
+        self.subject = String(subject.prefix(200))
+        self.time = KeyTables.minute(Int(time.timeIntervalSince1970)) + " UTC"
         self.report = report.withNodeLabels
         self.language = language
     }
@@ -37,13 +46,14 @@ package struct KeysPage {
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark">
             <link rel="icon" href="data:,">
-            <title>rcdoctor keys: \(HTML.text(messages.headline))</title>
+            <title>\(HTML.text(subject)): \(HTML.text(messages.headline)) · rcdoctor keys</title>
             <style nonce="\(nonce)">\(PageFiles.style)
             \(EmbeddedFiles.keys_css)
             \(positions)</style>
             </head>
             <body>
-            <header><h1>\(HTML.text(messages.headline))</h1><p>\(HTML.text(messages.origin))</p></header>
+            <header><p class="subject"><strong>\(HTML.name(subject, limit: 60))</strong> <time>\(time)</time></p>
+            <h1>\(HTML.text(messages.headline))</h1><p>\(HTML.text(messages.origin))</p></header>
             <main>
             \(messages.gaps.isEmpty ? "" : gaps)
             \(map)

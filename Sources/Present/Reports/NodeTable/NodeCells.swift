@@ -14,13 +14,12 @@ struct NodeCells {
     }
 
     struct Cell {
-        /// Begins with `!` if the value is abnormal.
         let text: String
         let isAbnormal: Bool
 
         init?(_ text: String?, isAbnormal: Bool = false) {
             guard let text else { return nil }
-            self.text = isAbnormal ? "!" + text : text
+            self.text = text
             self.isAbnormal = isAbnormal
         }
     }

@@ -55,7 +55,8 @@ extension NodeTable {
         var columns = cells.columns.map { column in
             let texts = cells.rows.map { row in
                 let indent = String(repeating: "  ", count: column == .node ? min(row.entry.depth, 4) : 0)
-                let text = row.cells[column]?.text ?? ""
+                // The mark is for terminals without colour.
+                let text = row.cells[column].map { ($0.isAbnormal ? "!" : "") + $0.text } ?? ""
                 let shown = text.count > 100 ? text.prefix(100) + style.ellipsis : text
                 return indent + String(shown.prefix { $0 != "\n" }).printable
             }

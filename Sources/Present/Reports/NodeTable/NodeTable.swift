@@ -1,5 +1,5 @@
 import ClusterModel
-import Derivations
+package import Derivations
 package import Facts
 package import Rules
 package import Samples
@@ -14,7 +14,7 @@ package struct NodeTable: Sendable {
     }
 
     /// Sorted by first slot, then by address; Sentinels come last.
-    private(set) var nodes: [NodeStatus]
+    package private(set) var nodes: [NodeStatus]
     let labels: NodeLabels
 
     /// The most nodes that fit on a screen together with other output.

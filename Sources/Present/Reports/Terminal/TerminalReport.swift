@@ -25,13 +25,13 @@ package struct TerminalReport {
 
     package var text: String {
         let isDuringElection = report.nextStep?.waitSeconds != nil && !verbose
-        let text = (isDuringElection ? duringElection : overview + problems + background) + verdict + nextStep
+        let text = (isDuringElection ? duringElection : overview + problems + traffic + background) + verdict + nextStep
         return String(text.drop(while: \.isNewline))
     }
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
 
-    private var overview: String { report.followsRepair && !verbose ? "" : head.text + traffic }
+    private var overview: String { report.followsRepair && !verbose ? "" : head.text }
 
     private var details: VerboseDetails { VerboseDetails(report: report, style: style) }
 
@@ -60,7 +60,7 @@ package struct TerminalReport {
     }
 
     private var traffic: String {
-        guard let capture, verbose || report.isCapture else { return "" }
+        guard let capture, verbose || report.isCapture && !report.followsRepair else { return "" }
         return capture.tables
     }
 

@@ -37,7 +37,7 @@
 
   // What is shown.
 
-  const ranges = [['10 min', 600], ['1 h', 3600], ['6 h', 6 * 3600], ['24 h', 24 * 3600], ['7 d', 7 * 86400]];
+  const ranges = [['2 min', 120], ['10 min', 600], ['1 h', 3600], ['6 h', 6 * 3600], ['24 h', 24 * 3600], ['7 d', 7 * 86400]];
   let length = 3600;
   let past = null; // until it has been loaded
   let live = null;
@@ -140,7 +140,7 @@
       gap.append(drawn('title', {}, `${either('not watched', '未监视')} ${moment(from)} – ${moment(to)}`));
       picture.append(gap);
     }
-    const step = [120, 300, 600, 1800, 3600, 7200, 21600, 43200, 86400, 172800, 345600]
+    const step = [60, 120, 300, 600, 1800, 3600, 7200, 21600, 43200, 86400, 172800, 345600]
       .find(step => step / length * (width - left) > 55) ?? length;
     const offset = new Date().getTimezoneOffset() * 60;
     for (let time = Math.ceil((start - offset) / step) * step + offset; time < start + length; time += step) {
@@ -232,7 +232,7 @@
   const bytes = scaled(['B', 'kB', 'MB', 'GB', 'TB'], ' ', 1024);
   // `least` is the smallest top of the scale: noise must not look like a peak.
   const curves = [
-    { title: either('Memory', '内存'), column: 1, format: bytes, base: 1024, least: 1024 ** 2 },
+    { title: either('Memory', '内存'), column: 1, format: bytes, base: 1024, least: 1024 ** 2, hasLimits: true },
     { title: either('Commands', '命令'), column: 2, format: scaled(['/s', 'k/s', 'M/s'], ''), least: 10, isSum: true },
     { title: either('Replication lag', '复制延迟'), column: 4, format: bytes, base: 1024, least: 1024 },
     { title: either('Response time', '响应时间'), column: 5, format: scaled(['ms', 's']), least: 10 },
@@ -277,17 +277,26 @@
     charts.forEach((chart, index) => figures[index].append(...figure(chart, colours, width)));
   };
 
-  const figure = ({ title, format, base, least, isSum, lines }, colours, width) => {
+  const figure = ({ title, format, base, least, isSum, hasLimits, lines }, colours, width) => {
     const [left, top, bottom] = [52, 8, 112];
     const picture = drawn('svg', { viewBox: `0 0 ${width} ${bottom + 18}`, height: bottom + 18, role: 'img', 'aria-label': title });
     const place = timeAxis(picture, left, width, top, bottom);
     const peak = lines[0]?.peak ?? 0;
-    const highest = roundUp(Math.max(least, peak), base);
+    // A limit far above the values would flatten the curves, so only the caption names it.
+    const limits = hasLimits ? [...live?.memoryLimits ?? []].sort((a, b) => a - b) : [];
+    const nearLimits = limits.filter(limit => limit <= Math.max(least, peak) * 10).slice(0, 3);
+    const highest = roundUp(Math.max(least, peak, ...nearLimits), base);
     const height = value => bottom - value / highest * (bottom - top);
     for (const value of [0, highest / 2, highest]) {
       picture.append(drawn('line', { class: 'axis', x1: left, x2: width, y1: height(value), y2: height(value) }),
         drawn('text', { class: 'value', x: left - 5, y: height(value) + 4, 'text-anchor': 'end' }, format(value)));
     }
+    for (const limit of nearLimits) {
+      const line = drawn('line', { class: 'limit', x1: left, x2: width, y1: height(limit), y2: height(limit) });
+      line.append(drawn('title', {}, `maxmemory ${format(limit)}`));
+      picture.append(line);
+    }
+    if (nearLimits.length) picture.append(drawn('text', { class: 'tick', x: left + 4, y: height(nearLimits.at(-1)) + 13 }, 'maxmemory'));
     // The history averages a period into 240 points.
     const reach = Math.max(length / 100, patience() - 25);
     const holes = gaps();
@@ -301,6 +310,9 @@
       const curve = drawn('path', { class: `curve ${colours.get(line.node) ?? 'series-rest'}`, d: path.join('') });
       curve.append(drawn('title', {}, line.node));
       picture.append(curve);
+      // A curve of a few points is too short to see.
+      const [time, value] = line.points.at(-1);
+      if (colours.has(line.node)) picture.append(drawn('circle', { class: `tip ${colours.get(line.node)}`, cx: Math.min(width - 3, place(time)), cy: height(value), r: 3 }));
     }
     const wanted = shown ?? last;
     const values = lines.map(line => line.points.findLast(point => point[0] <= wanted))
@@ -308,7 +320,8 @@
     const when = shown === null ? either('now', '现在') : moment(shown);
     const value = isSum ? `${either('total', '合计')} ${when} ${format(values.reduce((sum, value) => sum + value, 0))}`
       : `${when} ${format(Math.max(0, ...values))}`;
-    const summary = `${isSum ? either('node peak', '单节点峰值') : either('peak', '峰值')} ${format(peak)}${values.length ? ` · ${value}` : ''}`;
+    const summary = `${isSum ? either('node peak', '单节点峰值') : either('peak', '峰值')} ${format(peak)}${values.length ? ` · ${value}` : ''}`
+      + (limits.length ? ` · maxmemory ${format(limits[0])}${limits.length > 1 ? ` – ${format(limits.at(-1))}` : ''}` : '');
     const caption = element('span', {}, lines.length ? summary : either('no data', '无数据'));
     return [element('figcaption', {}, element('strong', {}, title), caption), picture];
   };
@@ -397,12 +410,25 @@
     if (event.key === 'Escape') show(null);
     else if (event.key === 'ArrowLeft') step(-1);
     else if (event.key === 'ArrowRight') step(1);
-    else if (ranges['12345'.indexOf(event.key)]) choose(ranges['12345'.indexOf(event.key)][1]);
+    else if (ranges['123456'.indexOf(event.key)]) choose(ranges['123456'.indexOf(event.key)][1]);
     else return;
     event.preventDefault();
   });
 
-  const choose = async seconds => {
+  // Until the reader chooses a range, it grows with the watch, up to an hour.
+  let isChosen = false;
+  const fit = () => {
+    const age = until() - Math.min(last, ...past?.watched.map(pair => pair[0]) ?? []);
+    const fitting = [120, 600].find(range => age < range) ?? 3600;
+    if (!isChosen && fitting !== length) setRange(fitting);
+  };
+
+  const choose = seconds => {
+    isChosen = true;
+    return setRange(seconds);
+  };
+
+  const setRange = async seconds => {
     length = seconds;
     at('ranges').replaceChildren(...ranges.map(([name, value]) => {
       const button = element('button', { type: 'button', 'aria-pressed': String(value === length) }, name);
@@ -444,8 +470,7 @@
     if (shown === null) showScene(scene);
     pulse();
     if (isFirst) {
-      // A watch that has just begun has no hour to show.
-      choose(length).then(() => { if (!past?.watched.some(pair => pair[0] < until() - 900)) choose(600); });
+      setRange(length).then(fit);
       return;
     }
     if (!past) return;
@@ -459,6 +484,7 @@
     if (isResumed || !past.watched.length) past.watched.push([last, last]);
     else past.watched.at(-1)[1] = last;
     if (scene.hasEvents || isResumed) refresh(); else draw();
+    if (length < 3600) fit();
   };
 
   const source = new EventSource(query('/live'));

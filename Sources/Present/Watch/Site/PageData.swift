@@ -1,3 +1,4 @@
+import ClusterModel
 import Derivations
 import Diagnosis
 import Foundation
@@ -19,6 +20,8 @@ struct PageState: Encodable {
     var every: Double
     var hasEvents = false
     var numbers: [NodeMetrics] = []
+    /// The distinct values of maxmemory.
+    var memoryLimits: [Int] = []
     /// The measured causes of the load at that time.
     var measurements: [PageEvent] = []
 }
@@ -38,6 +41,7 @@ extension PageState {
             every: seconds,
             hasEvents: !round.events.isEmpty,
             numbers: round.metrics,
+            memoryLimits: round.nodes?.nodes.compactMap(\.maxMemory).withoutDuplicates ?? [],
             measurements: round.measurements.map { PageEvent($0, language: language) }
         )
     }

@@ -59,9 +59,14 @@ package struct RepairHistory {
         guard let last = lastRequest?.journal.map(Journal.init(path:)) ?? newest, let cluster = last.cluster else {
             return nil
         }
-        return ([last] + recent).first { journal in
+        return last.readableState?.isUnfinished == true ? last : latestResumable(among: cluster.targets)
+    }
+
+    /// The newest unfinished journal that has one of these addresses as a target.
+    package func latestResumable(among addresses: [String]) -> Journal? {
+        recent.first { journal in
             guard let state = journal.readableState else { return false }
-            return state.isUnfinished && !Set(state.cluster.targets).isDisjoint(with: cluster.targets)
+            return state.isUnfinished && !Set(state.cluster.targets).isDisjoint(with: addresses)
         }
     }
 
