@@ -2,6 +2,8 @@ import ClusterModel
 import Facts
 
 /// `db0_distrib_strings_sizes:1=1,4=2,1K=8` and `db0_distrib_hashes_items:2=1` in INFO keysizes (Redis 8.0 on).
+///
+/// Redis 8.6.2 still counts keys that have been migrated, so these counts are unreliable after a migration.
 enum KeySizeDerivation {
     static func derive(from replies: InfoReplies) -> [KeySizeFact] {
         replies.all.flatMap { reply in

@@ -8,6 +8,9 @@ import Samples
 ///
 /// Sentinel leaves the old master writable for about 11 seconds. So writes are paused, the replicas catch up, and the
 /// old master becomes a replica before the pause ends. If rcdoctor is killed, a ``WriteFence`` outlasts the pause.
+///
+/// The COORDINATED option of Valkey 9.1.0 is not used. If Sentinel's user may not run FAILOVER and CLIENT PAUSE, it
+/// returns OK, aborts, and blocks failovers for twice failover-timeout.
 struct SentinelHandover {
     private static let pause: Duration = .seconds(30)
     /// A Sentinel gives up a promotion only after failover-timeout, but usually needs a fraction of a second.

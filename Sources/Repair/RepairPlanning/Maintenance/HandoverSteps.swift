@@ -90,6 +90,7 @@ struct HandoverSteps {
         return steps
     }
 
+    /// The step that writes a node's role to its config file, which REPLICAOF does not do.
     func saveRole(of node: NodeName) -> RepairStep {
         step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
     }

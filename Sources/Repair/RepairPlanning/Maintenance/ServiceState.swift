@@ -140,6 +140,8 @@ struct ServiceState {
     func syncObstacle(of replica: NodeName) -> ServiceObstacle? {
         if let failure = failure(of: replica) { return failure }
         let copy = copies[replica]
+        // CLUSTER FAILOVER promotes a replica that has never synced if the master's offset is 0 (6.2.6 to Valkey
+        // 9.1.0), so the link is checked too.
         guard let master = examination.member(copy.master), let link = links[replica], copy.process?.linkIsUp == true,
             let own = copy.position, let latest = copies[master.name].position, own.id == latest.id
         else { return .notSynced(replica) }

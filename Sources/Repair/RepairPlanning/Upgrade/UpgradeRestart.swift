@@ -26,7 +26,8 @@ struct UpgradeRestart {
     /// Restarts a server that has no data, or that gets its data from its master.
     ///
     /// - Parameter forcesFullSync: moves the RDB file away, which holds the replication ID. A replica of a newer master
-    ///   may have skipped commands while its offset advanced.
+    ///   may have skipped commands while its offset advanced. For example, 8.8.0 sends HINCRBYFLOAT as HSETEX, which
+    ///   7.2.11 rejects, and 7.2.11 sends XREADGROUP NOACK as an XGROUP SETID that 6.2.6 rejects.
     func withoutOwnData(forcesFullSync: Bool) -> [UpgradeInstruction] {
         // An AOF may hold commands that the older version does not know, and does not spare a replica its full sync.
         let hasNewerAOF = server.usesAOF && server.isDowngraded(by: target.version)

@@ -99,6 +99,9 @@ struct UpgradeStepPlanner {
     // MARK: - Restarts
 
     /// Adds the step that restarts a server with the target version; throws if its shutdown or rewrite is unsafe.
+    ///
+    /// In Redis 8.8.0, SHUTDOWN pauses writes for 10 s if a replica lags, and CLIENT UNPAUSE does not end that pause.
+    /// A master therefore hands over its role first, where it can.
     private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, forcesFullSync: Bool = false)
         throws(PlanningError)
     {
