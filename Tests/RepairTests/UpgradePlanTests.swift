@@ -166,8 +166,8 @@ import Testing
 
     @Test func `an upgrade that can't be rolled back begins with a backup of the data`() throws {
         let redis = [Server(node: "h:1", version: (.redis, 70_200), cluster: false)]
-        #expect(try plan("redis-8.8", servers: redis).preparation.text.contains("Run BGSAVE on each master"))
-        #expect(try !plan("valkey-9.1", servers: redis).preparation.text.contains("Run BGSAVE on each master"))
+        #expect(try plan("redis-8.8", servers: redis).preparation.text.contains("rcdoctor backup"))
+        #expect(try !plan("valkey-9.1", servers: redis).preparation.text.contains("rcdoctor backup"))
     }
 
     @Test func `a failover has the options of the upgrade command`() throws {

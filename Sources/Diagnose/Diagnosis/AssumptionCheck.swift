@@ -7,7 +7,7 @@ import Rules
 /// Decides, for all rules, whether files prove a finding or the finding depends on an assumption.
 ///
 /// A finding that involves several servers needs a relation between them in `server_relation`: the one that its
-/// column `assumption` names, or else membership in the same cluster. See docs/reference/deployments.md.
+/// column `assumption` names, or else membership in the same cluster. See docs/guides/config-files.md.
 struct AssumptionCheck {
     private struct Server: Decodable, FetchableRecord {
         let file: String

@@ -116,7 +116,7 @@ package struct SettingComparison {
 
     // MARK: - JSON
 
-    /// The format of docs/reference/settings.md; the `value` of a secret is null unless the secret is empty.
+    /// The format of docs/guides/settings.md; the `value` of a secret is null unless the secret is empty.
     package var json: JSONValue {
         let entries = settings.map { name, groups -> JSONValue in
             let values = groups.map { group -> JSONValue in

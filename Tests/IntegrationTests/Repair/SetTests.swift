@@ -63,7 +63,10 @@ extension RealClusters {
                 "notify-keyspace-events": "KEA", "client-query-buffer-limit": "2GB", "list-max-ziplist-size": "-3",
                 "lua-time-limit": "9000", "loglevel": "WARNING", "proc-title-template": "{title} Shop",
             ]
-            try await TestCluster.withDaemons(nodes: 2, executables: [server.path]) { group in
+            try await TestCluster.withDaemons(nodes: 2, executables: [server.path]) { _ in
+                // Since 7.0, CONFIG REWRITE gives this setting another name.
+                ["list-max-ziplist-size -1"]
+            } body: { group in
                 for (name, value) in values.sorted(by: <) {
                     let before = try group.settings(name)
                     try await group.applySetting(name, to: value)

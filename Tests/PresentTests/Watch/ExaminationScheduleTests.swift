@@ -7,7 +7,7 @@ import Testing
     private let start = Date(timeIntervalSince1970: 1_800_000_000)
 
     @Test(
-        "the intervals are those of docs/reference/watch.md",
+        "the intervals are those of docs/guides/monitoring.md",
         arguments: [(1, 60, 12), (10, 300, 60), (45, 270, 45), (600, 600, 600)]
     )
     func intervals(round: Int, quiet: Int, early: Int) {

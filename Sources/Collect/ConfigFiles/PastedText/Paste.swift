@@ -5,7 +5,7 @@ import RESP
 ///
 /// Each line is recognized by its own shape, wherever it begins, so prose, prompts and prefixes may stand between and
 /// before them. Parsing never fails: what is not recognized is listed in `skipped`. The formats are in
-/// `docs/reference/pastes.md`.
+/// `docs/guides/config-files.md`.
 package struct Paste: Sendable {
     package private(set) var replies: [PastedReply] = []
     package private(set) var logs: [PastedLog] = []

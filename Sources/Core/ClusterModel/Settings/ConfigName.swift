@@ -18,6 +18,16 @@ package enum ConfigName {
         "commandlog-slow-execution-max-len": "slowlog-max-len",
     ]
 
+    /// All canonical names of a setting, beginning with the one that every version accepts.
+    ///
+    /// Redis 7.0 has renamed a few settings. Both names stay canonical, because reports quote what a server lists.
+    package static func synonyms(of name: String) -> [String] { renamed.first { $0.contains(name) } ?? [name] }
+
+    private static let renamed =
+        [["lua-time-limit", "busy-reply-threshold"]]
+        + ["hash-max-%-entries", "hash-max-%-value", "zset-max-%-entries", "zset-max-%-value", "list-max-%-size"]
+        .map { [$0.replacing("%", with: "ziplist"), $0.replacing("%", with: "listpack")] }
+
     /// Whether the value of a setting must never be shown: passwords, passphrases, users with their passwords, and
     /// renamed commands, whose new names are confidential.
     package static func isSecret(_ name: String) -> Bool { isSecret(canonical: canonical(name)) }

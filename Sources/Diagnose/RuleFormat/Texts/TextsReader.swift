@@ -48,7 +48,11 @@ package enum TextsReader {
         result.explain = map.optionalString("explain")
         result.fixes = map.strings("fix")
         result.words = RuleReader.words(map)
-        for (english, value) in map.named("evidence") {
+        if let evidence = map.node("evidence"), evidence.mapping == nil {
+            map.context.report("'evidence' must be a mapping of English texts to translations", at: evidence)
+        }
+        for (key, value) in map.node("evidence")?.mapping ?? [] {
+            let english = map.context.string(key, key: "evidence")
             map.context.recordPosition(map.path("evidence.\(english)"), for: value)
             result.evidence[english] = map.context.string(value, key: "evidence")
         }

@@ -5,7 +5,7 @@ import RuleFormat
 import Rules
 
 extension JSONReport {
-    /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/reference/why.md lists.
+    /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/guides/errors.md lists.
     ///
     /// `answer` is nil if the text was not understood; `symptom` is null then, and there may be guesses.
     package static func data(_ answer: Answer?, guesses: [Guess] = [], report: Report?, toolVersion: String) throws

@@ -4,7 +4,7 @@ import Keyspace
 import Localization
 package import Samples
 
-/// A ``HotKeyReport`` as JSON, schema 1; see docs/reference/keys.md.
+/// A ``HotKeyReport`` as JSON, schema 1; see docs/guides/memory.md.
 package enum HotKeysJSON {
     package static func data(_ report: HotKeyReport) throws -> Data {
         try JSONText.pretty(document(report))

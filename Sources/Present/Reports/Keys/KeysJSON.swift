@@ -2,7 +2,7 @@ package import Foundation
 package import Keyspace
 import Localization
 
-/// A ``KeyReport`` as JSON, schema 1: keys may be added, but are never removed or changed; see docs/reference/keys.md.
+/// A ``KeyReport`` as JSON, schema 1: keys may be added, but are never removed or changed; see docs/guides/memory.md.
 package enum KeysJSON {
     package static func data(_ report: KeyReport) throws -> Data { try JSONText.pretty(document(report)) }
 

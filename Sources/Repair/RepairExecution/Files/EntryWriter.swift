@@ -6,7 +6,9 @@ import RepairPlanning
 /// Saves single entries of a running server in its config file, where CONFIG REWRITE would also save a password.
 struct EntryWriter {
     /// The number of arguments on each line, for the settings whose value has several; `bind` has any number.
-    private static let argumentsPerLine = ["save": 2, "client-output-buffer-limit": 4, "bind": Int.max]
+    private static let argumentsPerLine = [
+        "save": 2, "client-output-buffer-limit": 4, "oom-score-adj-values": 3, "bind": Int.max,
+    ]
 
     let node: NodeName
     let connections: RepairConnections
@@ -32,8 +34,11 @@ struct EntryWriter {
     }
 
     private func saving(setting name: String, in contents: Data) async throws(RepairError) -> Data {
+        // Only the oldest name of a setting is valid for every server.
+        let synonyms = ConfigName.synonyms(of: name)
+        let name = synonyms[0]
         let value = try await value(of: name)
-        let file = ConfigFile(bytes: contents)
+        let file = synonyms.dropFirst().reduce(ConfigFile(bytes: contents)) { $0.removing($1) }
         guard let count = Self.argumentsPerLine[name], !value.isEmpty else {
             let base = name == "requirepass" ? ConfigFile(bytes: FileEditor.withoutOpenDefaultUser(contents)) : file
             return Data((name == "save" ? base.removing(name) : base).setting(name, to: value).bytes)

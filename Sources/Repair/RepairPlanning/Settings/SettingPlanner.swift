@@ -18,6 +18,7 @@ struct SettingPlanner {
     private let files: ConfigEdits
 
     private var name: String { request.setting }
+    private var names: [String] { ConfigName.synonyms(of: name) }
 
     /// - Throws: if a member can't be examined, or does not have the setting.
     init(_ request: SettingRequest, in examination: Examination) throws(PlanningError) {
@@ -116,11 +117,12 @@ struct SettingPlanner {
     private func savedState(of node: NodeName) throws(PlanningError) -> SavedState {
         let sql = """
             SELECT c.value, nullif(c.file, c.origin) AS included FROM config AS c
-            JOIN runs_from AS r ON r.node = c.node AND r.origin = c.origin WHERE c.node = ? AND c.name = ?
+            JOIN runs_from AS r ON r.node = c.node AND r.origin = c.origin WHERE c.node = ? AND c.name IN (?, ?)
+            ORDER BY included IS NULL
             """
         do {
             return try examination.store.read { db in
-                let row = try Row.fetchOne(db, sql: sql, arguments: [node, name])
+                let row = try Row.fetchOne(db, sql: sql, arguments: [node, names.first, names.last])
                 return SavedState(
                     value: row?["value"],
                     includedFile: row?["included"],
@@ -135,7 +137,7 @@ struct SettingPlanner {
     private func canSave(on node: NodeName) -> Bool { examination.canSave(by: .rewriteConfig, on: node) }
 
     private func differsFromFile(_ node: NodeName) -> Bool {
-        files.differingEntries(of: node, for: .rewriteConfig).contains(.setting(name))
+        !files.differingEntries(of: node, for: .rewriteConfig).isDisjoint(with: names.map(ConfigEntry.setting))
     }
 
     private func mayBeUnsaved(_ change: SettingChange, saved: SavedState) -> Bool {

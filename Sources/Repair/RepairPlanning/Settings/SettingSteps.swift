@@ -36,7 +36,8 @@ struct SettingSteps {
     private func persist(_ changes: [SettingChange]) -> RepairStep {
         var step = step(.rewriteConfig, on: changes[0].node, title: "persist the change")
         step.guards = changes.flatMap { $0.hasValue(in: [$0.new]) }
-        step.parameters.fileRewrite = FileRewrite(changes: changes.map { .setting($0.name) })
+        let names = changes.flatMap { ConfigName.synonyms(of: $0.name) }
+        step.parameters.fileRewrite = FileRewrite(changes: names.map(ConfigEntry.setting))
         step.undo = Undo(.rewriteConfig, runsLast: true)
         return step
     }

@@ -38,9 +38,7 @@ struct UpgradePreparation {
         )
         guard rollback == .backupOnly else { return [configBackup] }
         let dataBackup = UpgradeInstruction(
-            language.localized(
-                "Run BGSAVE on each master, wait until the save has succeeded, and keep a copy of the RDB file."
-            )
+            language.localized("Save the data with rcdoctor backup, because a rollback would need that backup.")
         )
         return [configBackup, dataBackup]
     }

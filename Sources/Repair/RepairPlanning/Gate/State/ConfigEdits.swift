@@ -260,7 +260,7 @@ extension Action {
     package var changedEntries: [ConfigEntry] {
         switch self {
         case .set("requirepass", _): [.setting("requirepass")] + Self.defaultUserEntries
-        case .set(let name, _): [.setting(ConfigName.canonical(name))]
+        case .set(let name, _): ConfigName.synonyms(of: ConfigName.canonical(name)).map(ConfigEntry.setting)
         case .setUser(let user, let rules): [.user(user)] + rules.flatMap(Self.aspects).map { .user(user, aspect: $0) }
         case .deleteUser(let user): [.user(user)]
         case .replicaOf, .promote, .switchOver: [.role]
