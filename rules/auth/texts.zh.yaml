@@ -5,6 +5,11 @@ acl-not-persisted:
   explain: "ACL SETUSER 和 ACL DELUSER 只改变运行中的节点。节点启动时从 aclfile 加载用户；没有 aclfile 时，则读取配置文\
     件中的 user 行。ACL SAVE 写入前者，CONFIG REWRITE 写入后者；两者都不会自动执行，也不会通知其他节点。最糟糕的是复制\
     用户只存在于内存中：重启之后，从节点会被拒绝。"
+  evidence:
+    "not in the file: {unsaved}": "文件中没有：{unsaved}"
+    "different from the file: {changed}": "与文件不同：{changed}"
+    "only in the file: {unloaded}": "只在文件中：{unloaded}"
+    "loaded at the next restart": "下次重启时加载"
   fix:
     - 把用户写入文件
     - 保存只存在于内存中的用户，除非它们是被有意从文件中删除的。
@@ -24,6 +29,9 @@ acl-users-drift:
   explain: "集群不会同步 ACL 用户。ACL SETUSER 只改变收到命令的那个节点：其他主节点不受影响，连它自己的从节点也不受影\
     响。于是，到处认证的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规\
     则，密码也包括在内（用编号代替，不保留密码本身）。手动查看：在每个节点上执行 ACL LIST，排序后用 diff 比较。"
+  evidence:
+    "user {user} {how}": "用户 {user} {how}"
+    "user {user}: identical on {nodes:plural(node)}": "用户 {user}：在 {nodes:number} 个节点上相同"
   fix:
     - 如果 {holder} 上的用户 {user} 是正确的，从那里复制它。这会替换目标节点上该用户的权限和密码。
     - 如果需要用户 {user}，在其他所有节点上用相同的规则创建它。
@@ -41,6 +49,8 @@ certificate-lacks-name:
   impact: 校验主机的客户端能连上种子节点，随后却连不上该节点。
   explain: "集群客户端只用种子节点读取槽映射表，然后连接表中的每个主机，多数客户端库会按该主机校验证书。\
     除非节点通告主机名，否则表中都是 IP 地址，只含种子主机名的证书就通不过校验。redis-cli 和节点自身不校验主机。"
+  evidence:
+    "certificate of {node}": "{node} 的证书"
   fix:
     - 签发一张主题备用名称中包含 {endpoint} 的证书。
     - "从 7.0 起，也可以为每个节点设置其证书所涵盖的 cluster-announce-hostname，然后在所有节点上把 \
@@ -62,6 +72,9 @@ default-user-open-and-exposed:
     CONFIG SET dir 加 SAVE，或者加载一个模块，就能在主机上得到 shell。protected-mode 只保护既没有 bind 也没有密码的\
     服务器。常常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点\
     设置 masterauth，再设置 requirepass，否则从节点就会失去主节点。"
+  evidence:
+    "the default user needs no password": "default 用户不需要密码"
+    "no requirepass": "没有 requirepass"
   fix:
     - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
     - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
@@ -146,6 +159,8 @@ password-not-on-every-node:
     password configured”），而从节点的 AUTH 一旦出错就会放弃连接。所以，这个节点成为主节点之后，设置了 masterauth 的节\
     点都无法跟随它，到处用密码认证的客户端访问它的槽也会失败。手动查看：不带密码执行 redis-cli，这里应答 PONG，其他节\
     点应答 NOAUTH。"
+  evidence:
+    "the default user needs no password": "default 用户不需要密码"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件
 password-not-persisted:
@@ -155,6 +170,13 @@ password-not-persisted:
   explain: "CONFIG SET 设置的 requirepass 和 masterauth 只在进程结束之前有效。重启的节点使用配置文件中的密码，其他节\
     点保持不变，于是整个集群的密码不再一致。手动查看：把运行中节点的 CONFIG GET 与文件中的那一行对比。rcdoctor 只比\
     较两者，不保存密码。"
+  evidence:
+    "set": "已设置"
+    "{name} not set": "{name} 未设置"
+    "not set": "未设置"
+    "{name} set": "{name} 已设置"
+    "a different password": "另一个密码"
+    "requirepass set": "requirepass 已设置"
   fix:
     - 把密码写入文件
     - 如果运行中的密码是正确的，把它们写入配置文件。这会替换文件中的密码。
@@ -183,6 +205,13 @@ protected-mode-denied:
   explain: "protected-mode 默认开启：只要服务器既没有 bind 指令，default 用户也没有密码，它就只接受来自本机的连接，\
     对其他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected\
     ”，因此很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
+  evidence:
+    "{refused} gets DENIED: running in protected mode": "{refused} 收到 DENIED: running in protected mode"
+    "protected mode is on, and requirepass is not set": "保护模式已开启，且未设置 requirepass"
+    "{refused} connects to {address}": "{refused} 连接 {address}"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "-DENIED before any request: frame {first_frame}, tcp.stream eq {stream}":
+      "尚未发出请求就收到 -DENIED：第 {first_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 通过回环接口设置密码 NEW_PASSWORD，服务器在那里仍接受命令。如果其他节点已有密码，请使用同一个。
     - 所有服务器都能连接后，把该密码写入文件 PASSWORD_FILE，并设置到其他服务器和各个 Sentinel。客户端也需要它。
@@ -237,6 +266,9 @@ tls-certificate-expiring:
   explain: "证书有有效期，而集群不会对到期发出任何警告。已经建立的连接不会断开，所以到期当天几乎看不出异常：问题会随着\
     重连、重启和故障转移，在一个个节点上出现。6.2 起更换证书不需要重启：把文件放好，重新设置一次该指令，新的连接就会使\
     用新证书。"
+  evidence:
+    "TLS handshake with {node:node}": "与 {node:node} 的 TLS 握手"
+    "valid until {valid_until}, {days_left:plural(day)} left": "有效期至 {valid_until}，还剩 {days_left:number} 天"
   fix:
     - 用续期后的证书和私钥替换原文件。然后重新设置证书路径，无需重启即可重新加载两者（6.2+）。
   cases:
@@ -253,6 +285,10 @@ tls-mismatch:
     程：在同一通道上，使用 TLS 的节点与不使用的节点无法通信。修改之前建立的连接会继续存在，所以要到下一次重启或网络\
     抖动时才会断开。CLUSTER SLOTS 还会根据这一设置告诉客户端相应的端口：设置错误的节点会宣告端口 0 或非 TLS 端口，使\
     用 TLS 的客户端就连不上。"
+  evidence:
+    "{client} to {port}": "{client} 到 {port}"
+    "TLS on a plain-text cluster bus port: frame {first_frame}, tcp.stream eq {stream}":
+      "明文的集群总线端口上出现 TLS：第 {first_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 确认该节点已配置 TLS 端口、证书、私钥和 CA。
     - 把该节点设为多数节点使用的值。如果正在迁移到 {name} {value}，则改为修改其余节点。
@@ -290,6 +326,8 @@ tls-refused:
   explain: "同样的证书和选项在其他节点上有效，所以问题出在这个节点：证书已过期，换了由另一个机构签发的证书，或者旧的 \
     tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查\
     看：openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
+  evidence:
+    "connect to {node}": "连接 {node}"
   fix:
     - 让该节点使用与其他节点相同类型的端口：比较它们配置文件中的 port 和 tls-port。
     - 检查握手过程，替换有误的证书、私钥或 CA 文件。轮换 CA 期间，CA 文件需要同时包含新旧两个 CA。
@@ -377,6 +415,15 @@ clients-fail-tls:
     手。TLS 1.3 通常会加密告警，此时抓包只能显示发送方。服务器会记录每次失败的原因；这里显示最后一次。TLS 端口会关闭以\
     明文开始的连接，而已发送的内容（可能包括密码）已经以明文经过了网络。明文端口则把 ClientHello 当作内联命令，并等待它\
     结束。"
+  evidence:
+    "{client} and {node:node}": "{client} 与 {node:node}"
+    "fatal TLS alert: connections from frame {first_frame} on": "致命的 TLS 告警：从第 {first_frame} 帧起的连接"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "a plain-text command got a TLS alert or no reply: frame {first_frame}, tcp.stream eq {stream}":
+      "明文命令收到 TLS 告警或没有回复：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "ClientHello without a response: frame {first_frame}, tcp.stream eq {stream}":
+      "ClientHello 没有得到应答：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "port {port}": "端口 {port}"
   fix:
     - 在客户端启用 TLS，例如把 URL 中的 redis:// 改为 rediss://。
     - 为客户端配置有效的证书，且须由服务器信任的 CA（tls-ca-cert-file）签发。
@@ -442,6 +489,19 @@ logins-refused:
     如果没有人认识这台主机，就是有人在试密码。错误计数也包括完全不发送密码的客户端。只有从节点会发送 REPLCONF，因此\
     它被拒绝就说明存在 INFO replication 未列出的从节点。ACL LOG（6.0 起）和抓包能指出是哪个客户端。手动查看：比较两\
     次 INFO errorstats 和 INFO commandstats 的结果，并查看 ACL LOG。"
+  evidence:
+    "reason=auth, user {user}, {failures:number} times from {client}":
+      "reason=auth，用户 {user}，来自 {client}，{failures:number} 次"
+    "without {user}": "没有 {user}"
+    "started {uptime_seconds:duration} ago": "{uptime_seconds:duration}前启动"
+    "{client} to {node:node}, {first_at}": "{client} 到 {node:node}，{first_at}"
+    "AUTH rejected on the connection that starts in frame {first_frame}, tcp.stream eq {stream}":
+      "始于第 {first_frame} 帧的连接上 AUTH 被拒绝，tcp.stream eq {stream}"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{connections:plural(connection)} in {seconds:duration}": "{seconds:duration}内 {connections:number} 个连接"
+    "a command returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}":
+      "有命令返回 -NOAUTH：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "reason=auth, from {client}, {last_seconds:duration} ago": "reason=auth，来自 {client}，{last_seconds:duration}前"
   fix:
     - 在 ACL 日志中找到该客户端，并更正它的用户名或密码。
     - 找出客户端的地址，并为它配置密码。在服务器所在主机上以 root 身份抓包即可看到该地址。
@@ -489,6 +549,10 @@ secret-changed:
   impact: 没有一个密码对所有节点都有效：客户端在部分节点上失败，新旧节点之间的复制会中断。
   explain: "服务器只在启动时读取一次密码。Secret 修改后，正在运行的 Pod 保留旧密码，之后启动的 Pod 得到新密码。\
     自动生成密码的 chart 可能在升级时改变它。逐个重启其余 Pod 并不安全：使用新密码的从节点无法复制使用旧密码的主节点。"
+  evidence:
+    "the Secret {secret}, key {entry}": "Secret {secret}，键 {entry}"
+    "accepted by {current:plural(pod)}, rejected by {outdated:plural(pod)}":
+      "{current:number} 个 Pod 接受，{outdated:number} 个 Pod 拒绝"
   fix:
     - 让所有节点使用相同的密码
     - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。此后启动的 Pod 也需要改回旧密码。
@@ -510,6 +574,9 @@ certificate-lacks-client-auth:
   impact: 已有的连接仍然有效，但该节点下次重连或重启后会被其他节点拒绝。
   explain: "节点连接其他节点时，会把自己的证书用作客户端证书，除非 tls-client-cert-file 指定了另一个证书。Redis 8.8.0 加\
     载只允许 serverAuth 的证书时不会报错，已有的连接也会保留，所以故障在证书更新很久之后才出现。"
+  evidence:
+    "certificate of {node:node}": "{node:node} 的证书"
+    "extended key usage without clientAuth": "扩展密钥用途中没有 clientAuth"
   fix:
     - 暂时不要重启该节点。把证书和私钥文件替换为同时允许 serverAuth 和 clientAuth 的一对，然后重新加载。
     - 如果 CA 不签发这类证书，用 tls-client-cert-file 和 tls-client-key-file 配置单独的客户端证书。

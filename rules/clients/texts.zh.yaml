@@ -9,6 +9,10 @@ big-key:
     Redis 8.0 起按大小统计键（INFO keysizes），Valkey 8.1 起记录大的请求和应答（COMMANDLOG）。在所有版本上，如果主节点的键少而大，扫描会测量它们。\
     rcdoctor keys 查看所有的键，并显示它们的名字。\
     Valkey 9.1.0 会把订阅者收到的消息计入其下一条命令的应答大小，因此很大的 PING 或 UNSUBSCRIBE 应答并不表示有大键。"
+  evidence:
+    "{what}: {keys}, the largest at least {size} {unit}": "{what}：{keys} 个，最大的至少有 {size} {unit}"
+    "{command}: {times}, up to {size} bytes": "{command}：{times} 次，最大 {size} 字节"
+    "{bytes:bytes}, the largest of {searched:plural(key)}": "{bytes:bytes}，是 {searched:number} 个键中最大的"
   fix:
     - 找出这些大键的名称。
     - 把每个大键拆成多个键。在此之前，请分批读取，并且只用 UNLINK 删除。
@@ -29,6 +33,12 @@ client-not-cluster-aware:
   explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、\
     跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。集群前面有负载均衡器，或者客户端计算槽的方法不同，结果也一样。手动查看：隔几秒两次执行 INFO errorstats；\
     CLIENT LIST 显示是谁。"
+  evidence:
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}":
+      "MOVED {count:number} 次：首次在第 {first_frame} 帧，tcp.stream eq {stream}"
+    "{count} of {commands:plural(request)} returned MOVED: first in frame {first_frame}, tcp.stream eq {stream}":
+      "{commands:number} 个请求中有 {count} 个返回 MOVED：首次在第 {first_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 根据地址、名称和最近执行的命令找出该客户端。
     - 在客户端库中启用从节点读取，或让客户端只访问主节点。
@@ -62,6 +72,8 @@ clients-paused:
     effect: { writes: 写入被挂起, all: 一切都被挂起 }
   explain: "CLIENT PAUSE 让服务器搁置请求：全部请求，或（6.2 起）仅写请求。故障转移和迁移工具会使用它，如果工具在解除之前退出，较长的暂停就会留下来。Valkey 8.1 在 INFO clients 中说明；\
     其他版本表现为客户端阻塞在从不阻塞的命令上，或节点只应答其他节点。手动查看：INFO clients 中的 paused_reason；CLIENT LIST 中带标志 b 的连接。"
+  evidence:
+    "{waiting:plural(client)} blocked in a non-blocking command": "{waiting:number} 个客户端阻塞在非阻塞命令上"
   fix:
     - 结束暂停
     - 结束暂停。
@@ -72,6 +84,9 @@ clusterdown-errors:
   impact: 请求失败；在 cluster-require-full-coverage yes（默认值）下，只要有一个槽不可用，所有的槽都会停止服务。
   explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。\
     主节点宕机后，这种状态持续到从节点接管；没有从节点时则一直持续。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
+  evidence:
+    "cluster_state:fail on {failed} of these nodes": "这些节点中有 {failed} 个为 cluster_state:fail"
+    "-CLUSTERDOWN: first in frame {first_frame}, {first_at}": "-CLUSTERDOWN：首次在第 {first_frame} 帧，{first_at}"
   fix:
     - 查看哪些主节点已宕机。主节点及其槽恢复后，这些错误就会消失。
   cases:
@@ -129,6 +144,16 @@ commands-refused:
   explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）；扫描期间仍在增加，说明问题正在发生。抓包还能看出是哪个客户端。\
     WRONGTYPE：应用的两个部分或两个版本用同一个键名存放不同的内容。不认识的命令比服务器更新，属于没有加载的模块，或者被改了名。其他错误多半来自应用的新版本，或者应用是为另一种服务器编写的。键、\
     值以及不是已知命令的词都不会显示。"
+  evidence:
+    "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms":
+      "errorstat_{error}:count={count}，其中 {now:number} 次发生在 {window_ms:number} 毫秒内"
+    "command that fails most often: {command}": "失败最多的命令：{command}"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}; {count} of {calls:plural(call)}":
+      "{command} 返回 -{reason}：首次在第 {first_frame} 帧，tcp.stream eq {stream}；{calls:number} 次调用中有 {count} 次"
+    "{command} returned -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}":
+      "{command} 返回 -WRONGTYPE：首次在第 {first_frame} 帧，tcp.stream eq {stream}"
+    "{commands}: unknown, first in frame {first_frame}": "{commands}：未知命令，首次在第 {first_frame} 帧"
   fix:
     - 抓包查看是哪个客户端发送了失败的命令。请在 {node} 所在主机上以 root 身份运行。
     - 根据地址、名称和最近执行的命令找出该客户端。
@@ -159,6 +184,11 @@ connection-churn:
   explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、认证和关闭连接。\
     每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
     比较 total_connections_received。"
+  evidence:
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{connections:plural(connection)}, {commands:plural(command)}": "{connections:number} 个连接，{commands:number} 条命令"
+    "{timeouts} of {connections:plural(connection)} closed by the client before the reply":
+      "{connections:number} 个连接中有 {timeouts} 个在收到回复前被客户端关闭"
   fix:
     - 找出连接的 age 最小的主机，在这些主机上使用连接池或持久连接。
   cases:
@@ -192,6 +222,9 @@ cpu-saturated:
     how: { command: "大部分用于 {command}", client: "大部分用于 {command}，来自 {client_host}" }
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
     不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
+  evidence:
+    "{command}: {share}% of total command time, {mean_us:number} µs per call":
+      "{command}：占命令总耗时的 {share}%，每次调用 {mean_us:number} 微秒"
   fix:
     - 测量哪些命令和客户端占用了 CPU 时间。
 crossslot-errors:
@@ -200,6 +233,10 @@ crossslot-errors:
   impact: 这些请求每次都会失败：这是应用的问题，不是集群的问题。
   explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。\
     为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
+  evidence:
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{commands} returned -CROSSSLOT: first in frame {first_frame}, tcp.stream eq {stream}":
+      "{commands} 返回 -CROSSSLOT：首次在第 {first_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 查看哪些命令有 rejected_calls（6.2 及以上）。
     - 为一起使用的键加上相同的哈希标签，或为每个键单独发送命令。
@@ -218,6 +255,8 @@ demanding-client:
       soon: ；照此速度，将在 {seconds_left:duration}后达到上限
   explain: "rcdoctor why 和 rcdoctor watch 比较几秒内的 INFO 和 CLIENT LIST。平均达到 10 kB 且每秒达到 20 MB 的应答算作大应答。\
     只有占总量至少一半的客户端才会被指出。"
+  evidence:
+    "{resource}: {amount:number} in {seconds} s": "{resource}：{seconds} 秒内 {amount:number}"
   fix:
     - 找出这些大值，将其拆分、压缩，或缓存在客户端内。
     - 只创建一次该客户端并重复使用，或者为它配置连接池。
@@ -249,6 +288,15 @@ event-loop-blocked:
   explain: "一个线程服务所有客户端和集群总线。命令执行期间，节点连 ping 也无法应答，但已超过 busy-reply-threshold 的脚本除外。\
     如果停顿超过 cluster-node-timeout 或 Sentinel 的 down-after-milliseconds，从节点可能被提升，原主节点最后的写入会丢失。\
     可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。手动查看：SLOWLOG GET。"
+  evidence:
+    "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour":
+      "{what} 耗时 {longest_ms} 毫秒，{age_seconds:duration}前；最近一小时内有 {times:number} 次这样的停顿"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{command}: {ms} ms, frame {request_frame}, tcp.stream eq {stream}; {count:plural(time)} among the slowest":
+      "{command}：{ms} 毫秒，第 {request_frame} 帧，tcp.stream eq {stream}；在最慢的请求中出现 {count:number} 次"
+    "the other nodes": "其他节点"
+    "{reporters:plural(node)} flagged {node} as failing during the stall: first in frame {frame}":
+      "停顿期间有 {reporters:number} 个节点把 {node} 标记为故障：首次在第 {frame} 帧"
   fix:
     - 在慢日志中查看命令的参数和客户端。
     - 在应用中用 SCAN 代替 KEYS。
@@ -283,6 +331,8 @@ expire-or-evict-spikes:
   explain: "服务器每秒查找十次过期的键，只要抽样中过期的键超过十分之一或四分之一，就继续查找。大量键同时设置相同的过期时间（批量导入、每日任务），就会同时到期，服务器会把四分之一的时间花在它们身上。\
     达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），\
     以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
+  evidence:
+    "{what} {longest_ms} ms": "{what} {longest_ms} 毫秒"
   fix:
     - 如果有大键过期，请改为在后台释放。然后重置这些延迟事件，以便下次扫描能看出停顿是否仍在发生。
     - 如果大量键同时过期，请给 TTL 加上随机抖动。
@@ -293,6 +343,8 @@ fd-limit-too-low:
   message: "{node:node} 最多可打开 {file_limit:number} 个文件，已打开 {open_files:number} 个，而允许 {max_clients:number} 个客户端"
   impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝。
   explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
+  evidence:
+    "/proc/PID/limits of {node:node}": "{node:node} 的 /proc/PID/limits"
   fix:
     - 把运行中进程的打开文件数限制提高到其硬限制，以 root 身份还可以进一步提高。
     - 服务器启动时调低了 maxclients，因此也要把它调高。
@@ -320,6 +372,9 @@ functions-drift:
   explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。\
     新的主节点只能从 rcdoctor rebalance 或 redis-cli --cluster add-node 得到它们。\
     手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
+  evidence:
+    "{library}: the same on {holders} of {masters} masters, missing on {lacking}, different on {different}":
+      "{library}：{masters} 个主节点中有 {holders} 个相同，{lacking} 个缺少，{different} 个不同"
   fix:
     - 在缺少的节点上加载函数库
     - 查看该函数库的代码。
@@ -332,6 +387,11 @@ hot-key-or-slot:
   explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。\
     rcdoctor keys --hot 可以找到这个键；不要在繁忙的节点上使用 MONITOR。\
     不以 #!lua 开头的脚本不计入任何槽；rcdoctor keys 会显示这部分时间。"
+  evidence:
+    "slot {slot}: {percent}% of the command time during the scan, {keys} keys":
+      "槽 {slot}：占扫描期间命令耗时的 {percent}%，{keys} 个键"
+    "slot {slot}: {requests:plural(request)}": "槽 {slot}：{requests:number} 个请求"
+    "the client that exchanged the most bytes with this node": "与该节点交换字节数最多的客户端"
   fix:
     - 查找热键。
     - 查看该槽中有哪些键。
@@ -355,6 +415,9 @@ idle-connection-leak:
   impact: 每个连接都占用内存和一个文件描述符，并计入 maxclients。
   explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。只有设置了 timeout，服务器才会关闭它们。tcp-keepalive（300 秒）能发现已消失的对端，\
     发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
+  evidence:
+    "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}":
+      "{clients} 个连接中有 {idle} 个已空闲至少一小时，最长 {longest_seconds:duration}"
   fix:
     - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。
     - 如果所有客户端都会自动重连，可让服务器关闭空闲达一小时的连接。
@@ -367,6 +430,10 @@ main-thread-occupied:
       counted: ，来自 {client_host}（{client_details}计数所得）
       sampled: ，很可能来自 {client_host}（{client_details}抽样所得）
   explain: rcdoctor why 和 rcdoctor watch 在几秒内每 10 毫秒发送一次 PING，并按 INFO 中的计数器划分主线程的时间。只有占停顿时间至少一半的工作才会被指为停顿的原因。
+  evidence:
+    "{command}: {count:plural(call)}, {amount} ms": "{command}：{count:number} 次调用，{amount} 毫秒"
+    "PING to {node:node}": "向 {node:node} 发送 PING"
+    "{stalls:plural(stall)}, the longest {worst_ms} ms": "{stalls:number} 次停顿，最长 {worst_ms} 毫秒"
   fix:
     - 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
     - 让该客户端少发送 {command}，或者减少涉及的数据。
@@ -434,6 +501,10 @@ maxclients-reached:
   explain: "maxclients 限制客户端连接，从 6.0 起也包括集群总线的连接。超过后，新连接会得到 “ERR max number of clients + cluster connections reached” 并\
     被关闭。节点本身是健康的，仍在集群中，所以故障转移没有帮助；其他工具会说它不可达，或说它的槽没有覆盖。手动查看：通过已打开的连接执行 INFO，看 connected_clients、\
     cluster_connections 和 rejected_connections。"
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "{connections:plural(connection)} from {hosts:plural(host)} rejected, first in frame {first_frame}":
+      "来自 {hosts:number} 台主机的 {connections:number} 个连接被拒绝，首次在第 {first_frame} 帧"
   fix:
     - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。重启应用可以释放其连接。
     - 统计每台客户端主机的连接数。如果某个应用占用了大部分连接，请重启并修复它。
@@ -465,6 +536,9 @@ modules-drift:
       both: "在 {lacking:number} 个节点上缺失，在 {different:number} 个节点上版本不同"
   explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
     在每个节点上执行 MODULE LIST。"
+  evidence:
+    "{module} {version} on {holders} of {nodes} nodes, missing on {lacking}, another version on {different}":
+      "{nodes} 个节点中有 {holders} 个加载了 {module} {version}，{lacking} 个缺少，{different} 个是其他版本"
   fix:
     - 在每个不一致的节点上安装与 {holder} 相同的 {module} 模块，并写入配置文件，替换已有的加载该模块的行。MODULE_PATH 是模块文件的路径。
     - 然后逐个重启节点，先重启从节点。
@@ -473,6 +547,9 @@ monitor-attached:
   message: "{node:node} 上有 {monitors:number} 个客户端在运行 MONITOR，来自 {client_host}，已持续 {age_seconds:duration}"
   impact: 每条命令都会发给它们：吞吐量下降一半甚至更多，没有被读走的内容会填满内存。
   explain: MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。
+  evidence:
+    "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending":
+      "id={client_id} addr={client_host} flags=O，{waiting_bytes:bytes} 待发送"
   fix:
     - 断开该客户端；如果它重新连接，请停止相应程序。用慢日志或抓包代替 MONITOR。
 queue-stuck:
@@ -484,6 +561,9 @@ queue-stuck:
       uncounted: INFO commandstats 被重置或无法读取
       unattributed: 这些调用可能取走了条目：{unaccounted}
   explain: rcdoctor why 在几秒的测量前后读取最长的列表和流。服务器不按列表统计弹出操作，所以其他列表上的活动可能使某个列表是否被消费无法确定。
+  evidence:
+    "{node:node}, database {database}": "{node:node}，数据库 {database}"
+    "a {kind} of {length:number} entries": "一个有 {length:number} 个条目的 {kind}"
   fix:
     - 为该队列启动一个 worker，或确认 worker 与生产者使用相同的队列名和数据库。如果一个任务耗时超过 {seconds} 秒，请用 --for 延长测量。
     - 增加 worker，或者查看它们是否变慢了。
@@ -520,6 +600,12 @@ readonly-writes:
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。在集群中，\
     从节点改以 MOVED 应答；只有部分脚本中的写入例外。7.0 之前，脚本中的错误计为 ERR。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
     ROLE 说明谁是主节点。"
+  evidence:
+    "{promoted:node} log": "{promoted:node} 日志"
+    "{text}, {age_seconds:duration} ago": "{text}，{age_seconds:duration}前"
+    "clients from {client_host}": "来自 {client_host} 的客户端"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{commands} returned -READONLY: first in frame {first_frame}": "{commands} 返回 -READONLY：首次在第 {first_frame} 帧"
   cases:
     cluster:
       message: "{node:node} 在 {uptime_seconds:duration}内以 READONLY 拒绝了 {count:number} 次写入（它现在是 {role}）"
@@ -550,6 +636,11 @@ rights-missing:
   explain: "用户存在并已认证，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。\
     集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、\
     用户和客户端。"
+  evidence:
+    "reason={reason}, {command}, user {user} from {client_host}, {refusals:number} times":
+      "reason={reason}，{command}，来自 {client_host} 的用户 {user}，{refusals:number} 次"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{commands} returned -NOPERM: frame {first_frame}": "{commands} 返回 -NOPERM：第 {first_frame} 帧"
   fix:
     - 查看哪些命令、键或频道被拒绝。
     - 如果应用需要该命令，请在所有节点上授权。
@@ -579,6 +670,10 @@ script-busy:
   explain: "脚本和函数在服务所有人的那个线程中运行。超过 busy-reply-threshold（7.0 之前是 lua-time-limit；5 秒）后，服务器会不时暂停脚本来应答总线的 ping，\
     并对客户端应答 “BUSY Redis is busy running a script”。这时只有 SCRIPT KILL、FUNCTION KILL 和 SHUTDOWN NOSAVE 有效。\
     已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。errorstat_UNKILLABLE（6.2 起）统计这样的尝试。脚本必须限制工作量，分成多次调用。"
+  evidence:
+    "-BUSY: first in frame {first_frame}": "-BUSY：首次在第 {first_frame} 帧"
+    "{culprit} to {node:node}": "{culprit} 到 {node:node}"
+    "EVAL or FCALL with a late or missing reply": "EVAL 或 FCALL 的回复迟到或缺失"
   fix:
     - 停止脚本
     - 终止该脚本。调用它的客户端会收到错误。
@@ -616,6 +711,10 @@ script-not-loaded:
     why: { many: "。客户端加载的脚本数与此相当或更多，因此可能每次出错后都已恢复" }
   explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；\
     只在启动时加载一次脚本的客户端，会从下一次故障转移开始出错。手动查看：INFO errorstats 中的 errorstat_NOSCRIPT 不断增加。"
+  evidence:
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "EVALSHA returned -NOSCRIPT, no EVAL and no SCRIPT LOAD: first in frame {first_frame}":
+      "EVALSHA 返回 -NOSCRIPT，没有 EVAL，也没有 SCRIPT LOAD：首次在第 {first_frame} 帧"
   fix:
     - 如果应用动态生成脚本，请改为复用同一个脚本，并通过参数传值。
     - 加载应用的每个脚本，SCRIPT_SOURCE 必须与脚本源码完全一致。
@@ -662,6 +761,9 @@ shard-unavailable:
       out_of_memory: "主节点 {master:node} 以 OOM 拒绝写入"
   explain: "rcdoctor 根据节点状态判断哪些槽和复制组可读、可写。如果其他规则都没有发现错误，此规则会报告服务中断，\
     因此扫描不会在服务中断期间以状态 0 退出。各分片的状态见 client_impact 表。"
+  evidence:
+    "table client_impact": "表 client_impact"
+    "reason: {reason}": "原因：{reason}"
   fix:
     - 等待主节点加载完数据集，然后重新扫描。
     - 请从报告为此问题列出的事实或服务器日志中查找原因。
@@ -673,6 +775,12 @@ slot-map-storm:
   impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几。
   explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：\
     两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"
+  evidence:
+    "cluster slots, shards and nodes: {calls:number} calls": "cluster slots、shards 和 nodes：{calls:number} 次调用"
+    "clients from {host}": "来自 {host} 的客户端"
+    "library {library}": "客户端库 {library}"
+    "{client} to {node:node} and others": "{client} 到 {node:node} 及其他节点"
+    "{count:number} requests for the slot map": "{count:number} 次请求槽映射"
   fix:
     - 找出 cmd 字段以 cluster 开头的客户端。
     - 在应用的整个生命周期内复用同一个集群客户端，槽映射最多每隔几秒刷新一次。
@@ -691,6 +799,11 @@ slow-readers-cut-off:
   explain: "客户端尚未取走的内容留在服务器的内存中。如果超过 client-output-buffer-limit，服务器就关闭连接：对订阅者，超过 32 MB 立即关闭，超过 8 MB 则在 60 秒后关闭；对从节点，\
     分别是 256 MB 和 64 MB。手动查看：日志中的 “overcoming of output buffer limits”；\
     INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
+    "{server:node} to {client}": "{server:node} 到 {client}"
+    "closed by the server after a zero window: frame {frame}, tcp.stream eq {stream}":
+      "出现零窗口后被服务器关闭：第 {frame} 帧，tcp.stream eq {stream}"
   fix:
     - 在日志中找到该客户端，让它加快读取或减少单次获取的数据量。
     - 如果该客户端确实需要一次获取这么多数据，请调大其所属类别（normal 或 pubsub）的上限。
@@ -721,6 +834,12 @@ slow-commands:
     why: { patterns: "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配" }
   explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。\
     慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。在抓包中，耗时是从请求的最后一个字节到应答的第一个字节。手动查看：SLOWLOG GET 128。"
+  evidence:
+    "{command}: {times} calls, longest {longest_ms} ms, most recent {age_seconds:duration} ago":
+      "{command}：{times} 次调用，最长 {longest_ms} 毫秒，最近一次在 {age_seconds:duration}前"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}":
+      "{command}：{ms} 毫秒，第 {request_frame} 帧和第 {reply_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 在慢日志中查看命令的参数和客户端。
     - 在应用中用 SCAN 代替 KEYS。
@@ -747,6 +866,8 @@ user-cannot-start:
     加上 --as-user NAME 和 --library NAME 后，rcdoctor 会用 ACL DRYRUN 询问每个节点；被拒绝也无妨的命令（如 CLIENT SETINFO）不在其列。"
   words:
     needs: { named: "而 {library} 没有它就无法启动", unnamed: 而多数集群客户端没有它就无法启动 }
+  evidence:
+    "refused: {commands}": "被拒绝：{commands}"
   fix:
     - 在所有节点上授权这些命令。
 wait-for-missing-replicas:
@@ -756,6 +877,10 @@ wait-for-missing-replicas:
   explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，\
     或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。\
     只要还有从节点连接着，短于三秒的超时就只能通过抓包发现。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
+  evidence:
+    "{clients} with cmd=wait, blocked": "{clients} 个客户端处于 cmd=wait，已阻塞"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "WAIT: median {ms} ms, first in frame {first_frame}": "WAIT：中位数 {ms} 毫秒，首次在第 {first_frame} 帧"
   fix:
     - 恢复缺失的从节点。让应用调用 WAIT 时设置超时，要求的从节点数不超过实际数量，并检查返回值。WAITAOF 只统计设置了 appendonly yes 的从节点。
     - 解除等待最久的客户端的阻塞。它的 WAIT 会像超时一样返回。
@@ -780,6 +905,9 @@ hot-node:
   message: "{node:node} 只有 {slot_percent}% 的槽，却承担发往主节点的 {percent}% 的请求"
   impact: 该节点可能限制集群的吞吐量。如果负载来自热键或哈希标签，增加节点也没有用。
   explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
+  evidence:
+    "{rate:number} commands per second": "每秒 {rate:number} 条命令"
+    "{requests:plural(request)}, {percent}% of the total": "{requests:number} 个请求，占总数的 {percent}%"
   fix:
     - 查找热键。
     - 查看哪些命令最多。PUBLISH 等不带键的命令可以由客户端分散到所有节点。
@@ -805,6 +933,12 @@ consumer-group-stuck:
       leak: 它不断积累从未删除的消费者
   explain: "服务器只记录一个组读取和确认了什么。重试、死信以及消费者退出后的清理都由应用负责。扫描最多查看主节点前 20,000 个键中的十个流。每个条目在消费者执行 XACK 之前都留在待确认列表中：\
     忘记这一步的程序仍能工作，但会泄漏内存。这个组再次读取之后，多数版本就不再记得未读即被裁剪的条目。"
+  evidence:
+    "{consumers:plural(consumer)}, {pending:number} pending": "{consumers:number} 个消费者，{pending:number} 条待确认"
+    "lag {lag:number}": "落后 {lag:number} 条"
+    "idle for up to {pending_seconds:duration}, delivered up to {deliveries:plural(time)}":
+      "最长空闲 {pending_seconds:duration}，最多投递 {deliveries:number} 次"
+    "xreadgroup: {reads:plural(call)}, xack: none": "xreadgroup：{reads:number} 次调用，xack：没有调用"
   fix:
     - 找到该流，然后以其名称作为 STREAM_KEY 查看它的消费者组。
     - 让消费者把多次投递的条目移入死信流，并确认这些条目。
@@ -827,6 +961,11 @@ messages-not-delivered:
   rests_on: "命令统计和每个订阅者的最后一条命令"
   impact: 什么也收不到，双方都没有错误。
   explain: 分片频道与同名的普通频道互不相通。
+  evidence:
+    "a waiting client from {host}": "来自 {host} 的一个等待中的客户端"
+    "a __keyspace or __keyevent channel": "__keyspace 或 __keyevent 频道"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "the reply is 0: frame {first_frame}, tcp.stream eq {stream}": "回复为 0：第 {first_frame} 帧，tcp.stream eq {stream}"
   fix:
     - 让发布者和订阅者使用配套的命令：SPUBLISH 配 SSUBSCRIBE，或 PUBLISH 配 SUBSCRIBE。
   cases:

@@ -26,6 +26,9 @@ bus-port-collision:
     所以 9001 还会占用 19001，另一个使用 19001 端口的节点就会与它冲突。端口号最大为 65535，因此没有 cluster-port 时，客\
     户端端口最大为 55535。服务器会报 “Failed listening on port 19001 (cluster), aborting” 或 “Redis port number too \
     high”；如果它以守护进程方式运行，又没有 logfile，就没有人看得到这些信息。"
+  evidence:
+    "implies bus port {bus_port}": "对应的总线端口为 {bus_port}"
+    "{other} needs that port": "{other} 需要该端口"
   fix:
     - 修改 {place} 处的端口。各客户端端口之差应小于 10000，且不大于 55535，例如 7000 到 7005。
     - 从 7.0 起，也可以把总线端口设为未使用的端口 FREE_PORT。已加入集群的节点随后需要用新的总线端口重新引入。
@@ -40,6 +43,8 @@ cluster-mode-off:
     nodes.conf 和总线端口，对 CLUSTER MEET 应答 “ERR This instance has cluster support disabled”。redis-cli --cluster \
     create 会停在这个节点上。这条指令常常是这样丢失的：文件是从单机服务器复制来的，指令写在没有被 include 的文件里，或\
     者出现了两次，而以最后一次为准。"
+  evidence:
+    "cluster-enabled yes is missing": "缺少 cluster-enabled yes"
   fix:
     - 在已停止节点的配置文件中开启集群模式
     - 确认该服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后添加这一行。
@@ -81,6 +86,8 @@ masterauth-missing-in-file:
     项，并使用同一个密码。只有 requirepass 时，使用同一密码的主节点都会拒绝这个节点：它的日志反复出现 “NOAUTH \
     Authentication required”。只有 masterauth 时，它对所有人敞开；等它自己成为主节点，其他节点发来它不认识的密码，收到\
     错误后就会放弃。启动时不会有任何警告：集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 看起来一切正常。"
+  evidence:
+    "no {absent}": "没有 {absent}"
   fix:
     - 把缺少的密码写入已停止节点的配置文件
     - 在配置文件中加入 {absent}。SHARED_PASSWORD 是 {present} 已使用的密码。
@@ -93,6 +100,8 @@ file-not-read:
   explain: |
     服务器的配置文件没有默认路径。它只读取作为第一个参数的文件，而官方镜像不传入任何文件。
     手动查看：INFO server 中的 config_file。
+  evidence:
+    "neither the command nor an include refers to {path}": "启动命令和 include 都没有引用 {path}"
   fix:
     - 先检查 {path}。如果它修改了 dir 或 dbfilename，或启用了 appendonly，服务器将不会加载现有的 RDB
       文件。如果像默认配置文件那样设置了“bind 127.0.0.1”，其他容器将无法连接。
@@ -131,6 +140,8 @@ node-timeout-too-low:
     默时间达到 cluster-node-timeout，其他节点就会把它标记为 FAIL，由从节点接管。片刻之后旧主节点恢复，它在此期间接受的\
     写入就会丢失。超时至少应当是这份数据正常情况下最长停顿的两倍。或者就要消除停顿：一次性删除的大键、KEYS 或耗时的脚\
     本、在透明大页下对大进程执行的 fork。"
+  evidence:
+    "{what}: {pause_ms:number} ms": "{what}：{pause_ms:number} 毫秒"
   fix:
     - 在每个节点上让超时长于这样的停顿
     - 查明节点停顿的原因。
@@ -145,6 +156,8 @@ passwords-differ-in-files:
   explain: "masterauth 是节点发送给主节点的密码，requirepass 是主节点要求的密码。集群中任何节点都可能成为另一个节点的从\
     节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出\
     现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
+  evidence:
+    "{name} <set>, different from the other nodes": "{name} <已设置>，与其他节点不同"
   fix:
     - 在这两行中都使用其他节点的密码 SHARED_PASSWORD。
     - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
@@ -162,6 +175,8 @@ port-used-twice:
   explain: "主机上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening \
     socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成\
     功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
+  evidence:
+    "sets a different port, which a later line overrides": "设置了另一个端口，但被后面的行覆盖"
   fix:
     - 从被包含文件的 {shared} 处删除端口，并在每台服务器自己的文件中设置不同的端口。
     - 修改 {place} 或 {other_place} 处的端口。在集群模式下，新端口 + 10000 也必须空闲。
@@ -209,6 +224,9 @@ refused-by-server:
     指令，以及 Redis 6.2 到 8.10 或 Valkey 8.1 到 9.2 接受的值。新的服务器接受旧的写法（slave-priority），反过来则不行。\
     与已知名称都不相近的名称可能来自更新的服务器，不会报告，模块的指令也一样。只有当名称几乎不可能是误写成单独一行的密\
     码时，才会显示它。"
+  evidence:
+    "supported since Redis {redis_since}": "从 Redis {redis_since} 起支持"
+    "supported since Valkey {valkey_since}": "从 Valkey {valkey_since} 起支持"
   fix:
     - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
   cases:
@@ -315,6 +333,9 @@ starts-another-server:
       cluster: ""
   explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时\
     也一样。服务在运行，在那台主机上看不出任何问题。"
+  evidence:
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "port {node_port}": "端口 {node_port}"
   fix:
     - 如果配置文件被替换过，请恢复它。包管理器会把它以 .dpkg-old 或 .rpmsave 为后缀保存在新文件旁边。
     - 以 root 身份让 drop-in 文件 {drop_in} 指向该节点自己的配置文件，或者删除该 drop-in。然后重新加载 systemd。
@@ -348,6 +369,9 @@ variable-ignored:
   explain: |
     Bitnami 的镜像会把 REDIS_PASSWORD 之类的变量转换为配置。Redis 和 Valkey 的官方镜像不会：
     它们只从参数和配置文件读取配置。
+  evidence:
+    "{variable} is set": "{variable} 已设置"
+    "neither env nor envFrom has {variable}": "env 和 envFrom 中都没有 {variable}"
   fix:
     - 在 {workload} 的命令中以选项传入该设置，例如 --requirepass 或 --replicaof，或者挂载配置文件。
   cases:

@@ -5,6 +5,9 @@ data-folder-unwritable:
   words:
     permission: { read: 读取, write: 写入 }
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
+  evidence:
+    "{user} may not {permission} this path": "{user} 无权{permission}此路径"
+    "owned by {owner}": "属主为 {owner}"
   fix:
     - 以 root 身份把服务器文件的属主改为服务器的用户，除非其他程序也在使用这些文件。
     - 用户 {user} 需要对 {path} 有读写权限，或者使用一个专用目录。
@@ -23,6 +26,8 @@ disk-nearly-full:
   explain: "保存时先在旧文件旁边写入新文件，完成后再替换旧文件；AOF 重写也一样。\
     新文件可能与内存中的数据集一样大，不过压缩后通常小得多。不能写入的节点不会被故障转移，\
     因为它仍应答其他节点。"
+  evidence:
+    "{free_bytes:bytes} of {total_bytes:bytes} free": "共 {total_bytes:bytes}，剩余 {free_bytes:bytes}"
   fix:
     - 让 {holder} 关闭已删除的文件，以释放它占用的空间。
     - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
@@ -33,6 +38,8 @@ overcommit-off:
   impact: BGSAVE、BGREWRITEAOF 和全量同步会失败，报 Can't save in background。
   explain: "服务器保存时会 fork。子进程共享父进程的内存，所以 fork 只需要很少内存，但内核按需要全部内存来计算。\
     vm.overcommit_memory 为 0 或 2 时，如果没有这么多内存，内核就拒绝 fork，尽管这些内存永远不会用到。为 1 时不计算。"
+  evidence:
+    "{available_bytes:bytes} available": "可用 {available_bytes:bytes}"
   fix:
     - 以 root 身份在主机上启用内存过量分配（overcommit）。
   cases:
@@ -67,6 +74,9 @@ thp-enabled:
   explain: "服务器保存时会 fork，父子进程共享全部内存，直到其中一个写入某一页。使用透明大页时，一页是 2 MB，\
     所以 fork 之后的第一次写入要复制 512 倍的内容。每次保存期间延迟都会突增，内存占用可能翻倍。从 6.2 起，\
     服务器会为自己关闭大页（disable-thp yes），这里会识别：只计算确实在大页中的内存。"
+  evidence:
+    "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident":
+      "常驻内存 {rss_bytes:bytes}，其中 AnonHugePages {huge_bytes:bytes}"
   fix:
     - 以 root 身份限制透明大页。要永久生效，请在内核命令行中加入 transparent_hugepage=madvise。
     - 运行中的服务器会保留已有的大页，直到下次启动。
@@ -93,6 +103,12 @@ killed-for-memory:
   explain: "主机、容器或服务的内存用尽时，内核会杀死一个进程，通常是最大的，也就是服务器，而且多半在保存期间，因为 \
     fork 需要额外内存。进程管理程序会立即重启它，所以人们只看到短暂的中断，以及很短的运行时间。maxmemory 必须低于限制，\
     为缓冲区、碎片和保存时的复制留出空间。"
+  evidence:
+    "{machine} memory.events or /proc/vmstat": "{machine} memory.events 或 /proc/vmstat"
+    "cgroup memory limit": "cgroup 内存限制"
+    "status of {pod}": "{pod} 的状态"
+    "OOMKilled, {restarts:plural(restart)}": "OOMKilled，重启 {restarts:number} 次"
+    "last exited {age_seconds:duration} ago": "上次退出在 {age_seconds:duration}前"
   fix:
     - 按原来的方式启动它
     - 调高服务器所在单元或容器的内存限制。
@@ -129,6 +145,9 @@ server-not-started:
       killed: "进程很可能被杀死了（最后一条日志在 {seconds:duration} 前）"
   explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是主机重启过，主机的运行时间会比\
     日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护主机而停止了它，之后忘了启动。"
+  evidence:
+    "up for {uptime_seconds:duration}": "已运行 {uptime_seconds:duration}"
+    "last written {silent_seconds:duration} ago": "最后一次写入在 {silent_seconds:duration}前"
   fix:
     - 按原来的方式启动它
     - 启动服务器。
@@ -140,6 +159,8 @@ server-ends-at-start:
   words:
     machine: { not_known: 它的主机 }
   explain: "服务器得不到所需的端口、文件或内存时，会在日志中写明原因，然后退出。由 systemd 启动时，它在打开日志之前输出的内容保存在该单元的 journal 中。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
   fix:
     - 查看日志的末尾，并排除其中报告的错误。
     - 然后启动服务器。
@@ -204,6 +225,11 @@ pod-restarted:
   cause: "上次终止的原因是 {reason}"
   impact: 它的客户端被断开，重启后只有写入磁盘的数据。
   explain: "容器结束后，Kubernetes 和 Docker 会重新启动它，并且只记得最后一次的原因。Error：服务器自己结束或被杀死，那次运行的日志里有更多信息。"
+  evidence:
+    "status of {pod}": "{pod} 的状态"
+    "{pod}: {restarts:plural(restart)}, last {reason}": "{pod}：重启 {restarts:number} 次，最近一次为 {reason}"
+    "exit code {exit_code}": "退出码 {exit_code}"
+    "last exited {age_seconds:duration} ago": "上次退出在 {age_seconds:duration}前"
   fix:
     - 查看上一次运行的日志，了解服务器退出的原因。
 server-crashed:
@@ -257,6 +283,8 @@ process-stopped:
       remote_mount: 被没有响应的网络或 FUSE 文件系统停住
   explain: "收到 SIGSTOP 的进程保留连接和端口，但什么也不做。为磁盘或主机做快照的脚本会有意这样做，如果在发送 SIGCONT \
     之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
+  evidence:
+    "its cgroup is frozen": "所在的 cgroup 已被冻结"
   fix:
     - 如果快照已不在进行，请以 root 身份解冻文件系统。
     - 重启从管道读取服务器日志的进程。
@@ -287,6 +315,11 @@ limit-reached:
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：\
     “fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、\
     /etc/security/limits.conf、容器和内核；进程实际的限制见 /proc/PID/limits。"
+  evidence:
+    "cpu.stat of its cgroup": "所在 cgroup 的 cpu.stat"
+    "throttled in {percent}% of CPU periods, excluding probes and scans": "{percent}% 的 CPU 周期被限流，不含探针和扫描"
+    "currently using {used}% of the CPU limit": "当前用量为 CPU 限额的 {used}%"
+    "{tracked} now": "当前 {tracked}"
   fix:
     - 在服务器的 systemd 单元中设置 TasksMax=infinity，并重新加载 systemd。
     - 调高容器的 pids_limit。
@@ -331,6 +364,8 @@ disk-fails:
   title: 存放服务器数据的磁盘不在，或不能写入
   impact: 服务器可能无法保存到该磁盘{#cluster}，更新 nodes.conf 失败时还会退出{/cluster}。如果它是在空目录上启动的，则没有加载原有数据。
   explain: "文件系统出错时，内核会把它改为只读，以免继续损坏。/etc/fstab 中缺少的磁盘，或开机时挂载失败的磁盘，会留下一个空目录，服务器在上面像新的一样启动。"
+  evidence:
+    "/etc/fstab expects a disk on {mount_point}": "/etc/fstab 要求在 {mount_point} 挂载磁盘"
   fix:
     - 先把数据备份到另一块磁盘，再以 root 身份检查内核日志和磁盘的健康状况。
     - 更换磁盘之前，先生成切换到从节点的计划。
@@ -393,6 +428,8 @@ machine-differs:
       memory-high: 在内存超过 memory.high 后会被限速
   explain: "集群中的主机通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的地址、NAT 规则、DNS 服务器和 cgroup 限制。\
     只有当节点出现该差异可能引起的症状时才会报告。"
+  evidence:
+    "host of {node:node}, {kind}": "{node:node} 所在的主机，{kind}"
   fix:
     - 比较各台主机。如果这个差异不是有意的，请把该主机配置得与其他主机一致。
   cases:
@@ -430,6 +467,8 @@ restart-loop:
     how: { shut_down: 被要求关闭, killed: 被杀死 }
     stage: { while_loading: ；它来不及加载数据, when_ready: "" }
   explain: "服务器能正常启动，也没有崩溃，所以是别的程序结束了它。不带密码的存活探针会这样，Type 与 daemonize、supervised 不匹配的 systemd unit 也会这样。"
+  evidence:
+    "{times} starts": "启动 {times} 次"
   fix:
     - 查明是什么停止了服务器。如果是 systemd，TimeoutStartSec 必须留出足够的时间加载数据集。
     - 查明是什么停止了容器。它的启动探针或启动宽限期必须留出足够的时间加载数据集。
@@ -476,6 +515,10 @@ container-down:
   message: "{pod} 已停止：它以退出码 {exit_code} 结束"
   impact: 它的客户端得不到应答，它的那份数据无法使用。
   explain: "Kubernetes 和 Docker 知道容器为什么没有运行：无法调度、缺少镜像或 Secret、卷无法挂载，或者服务器每次启动后很快就退出。最后一种情况的原因写在那次运行的日志里，rcdoctor 也会读取它。"
+  evidence:
+    "status of {pod}": "{pod} 的状态"
+    "{state}, {restarts:plural(restart)}": "{state}，重启 {restarts:number} 次"
+    "last exited {age_seconds:duration} ago with code {exit_code}": "上次退出在 {age_seconds:duration}前，退出码 {exit_code}"
   fix:
     - 查看容器最后的输出。
     - 启动容器。
@@ -522,6 +565,8 @@ probe-fails:
       password: 探针没有服务器的密码
       other: ""
   explain: "存活探针或启动探针失败时，Kubernetes 会重启容器；就绪探针失败时，会把 Pod 从 Service 中移除。加载大量数据的服务器会长时间应答 LOADING；只接受 PONG 的探针会杀死它。"
+  evidence:
+    "the {probe} probe of {pod}, {age_seconds:duration} ago": "{pod} 的 {probe} 探针，{age_seconds:duration}前"
   fix:
     - 让存活探针接受 LOADING，或添加一个启动探针，留出足够的时间加载数据集。
     - 通过环境变量 REDISCLI_AUTH 把服务器的密码提供给探针。
@@ -537,5 +582,9 @@ scaled-down:
   cause: "StatefulSet {workload} 只需要 {wanted:number} 个 Pod，而集群有 {members} 个成员"
   impact: 只存在于被删除 Pod 上的数据无法访问；它们的卷还在。
   explain: "Kubernetes 会删除编号最大的 Pod，不管它们的角色是什么，也不会通知集群。它们的卷声明会保留，所以再次扩容后，同样的节点会带着数据回来。"
+  evidence:
+    "the StatefulSet {workload}": "StatefulSet {workload}"
+    "replicas: {wanted}; {spare:plural(claim)} left by removed pods":
+      "replicas: {wanted}；已移除的 Pod 留下 {spare:number} 个卷声明"
   fix:
     - 除非有意移除该节点，否则请把 StatefulSet 重新扩容。缩容之前，应先迁走编号最大的几个 Pod 上的槽，并把这些节点移出集群。

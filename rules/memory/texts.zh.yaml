@@ -16,6 +16,10 @@ client-buffers-heavy:
     0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。\
     手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
     INFO memory 中的 mem_clients_normal。"
+  evidence:
+    "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending":
+      "id={client_id}，来自 {client_host} 的客户端，有 {biggest_bytes:bytes} 待处理"
+    "id={client_id}, a client from {client_host}, has output": "id={client_id}，来自 {client_host} 的客户端，有待发送的输出"
   fix:
     - 缓冲区里是从节点尚未应用的主节点写入，因此断开客户端没有用。请检查从节点是否被暂停或过载。
     - 如果缓冲区不缩小，请断开该客户端。它会丢失未读取的应答和未执行的命令。
@@ -39,6 +43,8 @@ cow-oom-risk:
     写入很多时可能复制全部数据，使用透明大页时更快。服务器报告上一次复制了多少。如果它超过现在的可用内存，\
     下一次保存就会碰到上限。手动查看：INFO persistence 中的 rdb_last_cow_size 和 aof_last_cow_size，\
     与 MemAvailable 或容器的限制比较。"
+  evidence:
+    "{free_bytes:bytes} available": "可用 {free_bytes:bytes}"
   fix:
     - 给主机或容器增加内存，使空闲内存超过 {copied_bytes:bytes}。在此之前，只在写入较少时保存。
     - 查看哪些键占用了内存。
@@ -73,6 +79,8 @@ main-consumer:
     time_left:
       soon: ；照此速度，将在 {seconds_left:duration}后达到上限
   explain: rcdoctor why 和 rcdoctor watch 对键抽样，按名称的模式分组，并读取 CLIENT LIST 中的缓冲区。只有节点接近 maxmemory，或内存每分钟增长 5% 时，才会报告键。
+  evidence:
+    "{node:node} SCAN sample, CLIENT LIST": "{node:node} SCAN 抽样，CLIENT LIST"
   fix:
     - 让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
     - 让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；改用流可以保留消息。
@@ -112,6 +120,11 @@ maxmemory-over-ram:
   impact: 当它们填满时，不是服务器淘汰键或拒绝写入，而是内核杀死其中一个，或者使用交换区。
   explain: "每个服务器只遵守自己的 maxmemory，不知道其他服务器，也不知道自己的控制组。它还需要更多内存：碎片、复制缓冲\
     区、保存时的复制。除非主机和容器的内存明显更多，否则会先碰到它们的上限。"
+  evidence:
+    "INFO memory of {nodes:plural(server)}": "{nodes:number} 个服务器的 INFO memory"
+    "maxmemory {sum_bytes:bytes} in total": "maxmemory 合计 {sum_bytes:bytes}"
+    "cgroup memory limit": "cgroup 内存限制"
+    "memory limit {limit_bytes:bytes}": "内存限制 {limit_bytes:bytes}"
   fix:
     - 调低 maxmemory，使各服务器合计最多使用主机内存的 60%。它们现有的数据集不会超过新的限制。
     - "增加内存、把服务器迁到其他主机或调低 maxmemory，使各限制之和约为主机内存的 60%。\
@@ -159,6 +172,9 @@ oom-noeviction:
     就没有可淘汰的，它会对每个可能需要内存的命令应答 “OOM command not allowed when used memory > 'maxmemory'”。\
     读取和 DEL 仍然有效。从节点的缓冲区不计入，客户端的计入。手动查看：INFO memory 中的 used_memory 和 maxmemory，\
     INFO errorstats 中的 errorstat_OOM（6.2 起）。"
+  evidence:
+    "-OOM for {clients:plural(client)}: first in frame {first_frame}":
+      "{clients:number} 个客户端收到 -OOM：首次在第 {first_frame} 帧"
   fix:
     - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
     - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
@@ -181,6 +197,9 @@ one-key-takes-most:
   explain: "多半是一个不断写入却从不裁剪的列表、流或集合：没有消费者的队列、日志，或放在一个哈希里的全部会话。\
     无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，\
     查找这样的键。"
+  evidence:
+    "a {kind} of {bytes:bytes}, the largest of {searched:plural(key)}":
+      "一个 {bytes:bytes} 的 {kind}，是 {searched:number} 个键中最大的"
   fix:
     - 找出这个键的名字。
     - 如果这个键是队列，请检查消费者是否在运行并且跟得上。不要裁剪未读的条目，那样会删除作业。
@@ -201,6 +220,10 @@ overhead-eats-budget:
   explain: "used_memory 是数据加上开销：保存键的表（每个键约 60 到 100 字节）、客户端和从节点的缓冲区、\
     复制积压缓冲区、集群总线的连接。很大的积压缓冲区或大量连接，会使小节点上留给数据的内存很少。手动查看：\
     INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
+  evidence:
+    "backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}":
+      "复制积压缓冲区 {backlog_bytes:bytes}，客户端 {clients_bytes:bytes}，总线链路 {links_bytes:bytes}"
+    "{keys:plural(key)}": "{keys:number} 个键"
   fix:
     - 调低 repl-backlog-size，或按积压缓冲区的大小调高 maxmemory。积压缓冲区越小，越容易发生全量同步。
     - 找出缓冲区最大的客户端（omem、qbuf 和 tot-mem）。从 7.0 起，可以用 maxmemory-clients 限制它们的总量。
@@ -243,6 +266,8 @@ volatile-policy-without-ttl:
   message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中这样的键不足 5%"
   impact: 达到 maxmemory 时（已使用 {percent}%），如果没有键可以淘汰，它会以 OOM 拒绝写入。
   explain: "volatile 策略只淘汰设置了过期时间的键。如果客户端写入时不设置（SET 忘记了 EX，或覆盖键时去掉了过期时间），就没有可淘汰的键。手动查看：INFO keyspace 中的 expires 与 keys。"
+  evidence:
+    "{keys} keys, {expires} with a TTL": "{keys} 个键，{expires} 个带 TTL"
   fix:
     - 找出没有 TTL 的键前缀，并让应用程序为它们设置 TTL。
     - 如果数据只是缓存，也可以在所有服务器上把 maxmemory-policy 改为 allkeys-lru。此后任何键都可能被淘汰。
@@ -252,6 +277,10 @@ keys-pile-up:
   rests_on: "抽样得到的键名和 TTL"
   impact: "它们永不过期，挤占了其他数据的空间。"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
+  evidence:
+    "{keys:plural(key)} in the sample, {expiring:number} with a TTL": "样本中有 {keys:number} 个键，{expiring:number} 个带 TTL"
+    "key names": "键名"
+    "typical of {writer}": "符合 {writer} 的特征"
   fix:
     - "根据键前缀找到队列，并确认它的 worker 在运行。\
       限制已完成作业的保留时间（removeOnComplete、result_expires 或 result_ttl）。"

@@ -4,6 +4,10 @@ address-balanced:
   impact: 连接落到从节点上时，写入就会以 READONLY 失败。
   explain: "每个服务器进程都有自己的 run_id，而到这个地址的新连接得到了不同的值。除非存在复制关系，服务器之间不共享\
     数据，而且只有主节点接受写入。手动查看：多次执行 redis-cli INFO server，比较 run_id。"
+  evidence:
+    "INFO server on new connections to {node:node}": "到 {node:node} 的多个新连接上的 INFO server"
+    "run_id differs": "run_id 不同"
+    "role:master on {addresses}": "{addresses} 上为 role:master"
   fix:
     - 让这个地址只指向一个主节点：按角色选择服务器，或者让客户端询问 Sentinel。
     - 把主节点改为从节点之前先做备份，因为它的数据会被覆盖。
@@ -34,6 +38,11 @@ address-lost:
   explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置文\
     件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
+  evidence:
+    "CLUSTER NODES of {observers:plural(node)}": "{observers:number} 个节点的 CLUSTER NODES"
+    "{id}, {role}, {slot_count:plural(slot)}: no working address": "{id}，{role}，{slot_count:number} 个槽：没有可用的地址"
+    "{id}, {role}: no working address": "{id}，{role}：没有可用的地址"
+    "responds as {other}": "以 {other} 的身份应答"
   fix:
     - 在 ID 为 {id} 的节点所在主机上，查看服务器监听哪些地址。如果宣告的地址正确却不在其中，把它加入配置文件的 bind。
     - 如果宣告的地址有误，让该节点宣告 REAL_IP，即其他节点能连到它的 IP 地址。REAL_NODE 是它实际应答的主机和端口。
@@ -62,6 +71,11 @@ announce-bus-port-wrong:
   explain: "cluster-announce-bus-port 告诉其他节点用哪个端口访问本节点的集群总线，用于容器和 NAT 等外部端口不同的环\
     境。这里宣告的端口并没有监听。由于它自己发出的 ping 仍能到达，其他节点不会把它标记为 FAIL，cluster_state 仍为 ok。\
     手动查看：在其他节点的 CLUSTER NODES 中，@ 后面的端口号不对，连接状态为 disconnected。"
+  evidence:
+    "probe of port {announced} on {host} from here": "从本机探测 {host} 的端口 {announced}"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{disconnected} of {observers} nodes show the link as disconnected": "{observers} 个节点中有 {disconnected} 个显示链路已断开"
+    "probe of port {announced} from here": "从本机探测端口 {announced}"
   fix:
     - "让 {node} 宣告它实际监听的总线端口"
     - "写盘，使 {node} 重启后仍然有效"
@@ -91,6 +105,12 @@ announce-ip-wrong:
     用于容器和 NAT 环境。从另一台主机复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地\
     址。已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了\
     它的真实地址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
+  evidence:
+    "CLUSTER MYID at {claimed}": "{claimed} 上的 CLUSTER MYID"
+    "announces {announced} but sends from {host}: frame {frame}": "宣告的是 {announced}，却从 {host} 发送：第 {frame} 帧"
+    "{client} to {announced}": "{client} 到 {announced}"
+    "connection failed: first in frame {first_frame}": "连接失败：首次在第 {first_frame} 帧"
+    "connect to {claimed}": "连接 {claimed}"
   fix:
     - 让 {node} 宣告它实际使用的地址
     - 写盘，使 {node} 重启后仍然有效
@@ -151,6 +171,8 @@ bind-loopback-only:
   explain: "bind 决定服务器监听哪些地址，3.2 起自带的 redis.conf 写的是 127.0.0.1。7.0 之前，节点还从其中第一个地址\
     发起总线连接。6.0 之前，这些连接因此出不了本机，日志反复出现 “creating socket: Invalid argument”。手动查看：\
     CONFIG GET bind，以及节点的日志。"
+  evidence:
+    "lists a node as {listed}": "把一个节点列为 {listed}"
   fix:
     - 确认服务器有密码或防火墙保护，然后把主机的网络地址加到 bind 设置的最前面。
     - 然后重启服务器。
@@ -199,6 +221,17 @@ bus-port-blocked:
     口（cluster-announce-bus-port）效果相同：其他节点会连到错误的地方。在抓包中，发往总线端口的 SYN 既没有应答也没有\
     被拒绝。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz \
     HOST BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
+  evidence:
+    "connections from the hosts of other nodes": "从其他节点所在主机发起的连接"
+    "{tried} fail": "{tried} 个失败"
+    "probe of port {bus_port} on {host} from here": "从本机探测 {host} 的端口 {bus_port}"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}":
+      "{waiting:number} 个节点在等待 ping 的回复，最长已等 {ping_age_seconds:duration}"
+    "{votes} of {observers} nodes mark the node PFAIL or FAIL": "{observers} 个节点中有 {votes} 个把该节点标记为 PFAIL 或 FAIL"
+    "{client} to {server:node}": "{client} 到 {server:node}"
+    "unanswered SYN, {count:plural(time)}: first in frame {first_frame}":
+      "SYN 没有得到应答，{count:number} 次：首次在第 {first_frame} 帧"
   fix:
     - 以 root 身份向其他节点开放总线端口。不要向别的主机开放，因为集群总线没有密码。
     - 从另一个节点测试该端口。
@@ -238,6 +271,10 @@ bus-pubsub-flood:
   explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 起\
     为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：\
     对比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
+  evidence:
+    "{publish_sent} of {messages_sent} messages sent": "在发出的 {messages_sent} 条消息中占 {publish_sent} 条"
+    "{count:plural(message)} with {bytes:bytes}: first in frame {first_frame}":
+      "{count:number} 条消息，共 {bytes:bytes}：首次在第 {first_frame} 帧"
   fix:
     - "用 SPUBLISH 和 SSUBSCRIBE（7.0+）代替 PUBLISH 和 SUBSCRIBE，使消息只在一个分片内传播。否则，减少消息的数量和\
       大小，或者把 Pub/Sub 迁到单独的服务器。"
@@ -255,6 +292,9 @@ bus-way-out-blocked:
   explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；它\
     自己发起的连接却得不到应答。所以被阻断的是从这台主机出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动\
     查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
+  evidence:
+    "connect from the host of {node} to {example}": "从 {node} 所在的主机连接 {example}"
+    "{example}: ping unanswered for {since_seconds} s": "{example}：ping 已有 {since_seconds} 秒没有得到应答"
   fix:
     - 放行到其他节点总线端口的出站连接。以 root 身份查找拦截这些连接的防火墙规则，并检查云安全组。
     - 在 NetworkPolicy 中放行到其他 Pod 总线端口的出站流量。
@@ -296,6 +336,8 @@ clock-skew:
   explain: "过期时间以时刻的形式保存：中午过期的键，以持有它的节点的时钟为准。故障转移或迁移到时钟偏快的节点之后，键\
     会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执\
     行 redis-cli TIME；在主机上执行 timedatectl。"
+  evidence:
+    "{difference_ms} ms {direction} the median of {nodes} nodes": "与 {nodes} 个节点的中位数相比{direction} {difference_ms} 毫秒"
   fix:
     - 以 root 身份启用 NTP。如果时钟向前跳变，带 TTL 的键会相应提前过期。
     - 在运行该容器的主机上启用 NTP，因为容器使用主机的时钟。
@@ -310,6 +352,9 @@ hostname-unresolvable:
   explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没有\
     人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
     hosts NAME 说明它能否解析。"
+  evidence:
+    "connect to {node}": "连接 {node}"
+    "connect to {name}": "连接 {name}"
   fix:
     - 把该名称加入客户端使用的 DNS。如果名称有误，改为宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。
     - 如果客户端的 TLS 或路由不依赖主机名，也可以在所有节点上把 cluster-preferred-endpoint-type 改为 ip。
@@ -328,6 +373,10 @@ moved-empty-host:
   explain: "使用 unknown-endpoint 时，重定向的内容是 “MOVED 3300 :6379”，CLUSTER SLOTS 中也没有地址：客户端应当沿用\
     连接本节点时所用的地址。这只适合每个端口前面都是同一个负载均衡器的情况。许多客户端库很晚才支持这种形式。在抓包中，\
     收到这种重定向的客户端之后没有连接其他任何地方。手动查看：请求一个属于其他节点的键，看它的应答。"
+  evidence:
+    "{node:node} to {client}": "{node:node} 到 {client}"
+    "MOVED or a slot map with an empty host, port {port}: first in frame {first_frame}":
+      "MOVED 或槽映射中的主机为空，端口 {port}：首次在第 {first_frame} 帧"
   fix:
     - "让 {node} 把地址告诉客户端"
     - "写盘，使 {node} 重启后仍然有效"
@@ -347,6 +396,9 @@ moved-port-zero:
   explain: "节点向 TLS 客户端提供其他节点的 TLS 端口，向明文客户端提供明文端口。如果某个节点没有相应的端口，\
     MOVED 和 CLUSTER SLOTS 中的端口就是 0（Redis 7.2.11、8.8.0，Valkey 9.1.0），而集群状态仍为 ok。\
     这通常是因为迁移到 TLS 时遗漏了节点。"
+  evidence:
+    "host {host}, port 0": "主机 {host}，端口 0"
+    "port {port}, no tls-port": "port {port}，没有 tls-port"
   fix:
     - 参照其他节点，在 {node} 上设置 tls-cert-file、tls-key-file 和 tls-ca-cert-file。
     - 在运行时和配置文件中把 {node} 的 {setting} 设为空闲端口。在此之前，该节点只接受另一种连接。
@@ -361,6 +413,9 @@ moved-question-mark:
   explain: "cluster-preferred-endpoint-type 为 hostname 时，节点在重定向和 CLUSTER SLOTS 中用 \
     cluster-announce-hostname 表示其他节点。没有宣告名称的节点显示为 “?”。从别处看不出这个问题：节点之间使用地址通信。\
     手动查看：这个节点的 CLUSTER SLOTS 中，其他节点显示为 “?”。"
+  evidence:
+    "{node:node} to {client}": "{node:node} 到 {client}"
+    "MOVED or a slot map with the host \"?\": frame {first_frame}": "MOVED 或槽映射中的主机为 \"?\"：第 {first_frame} 帧"
   fix:
     - 让 {node} 把地址而不是主机名告诉客户端
     - 写盘，使 {node} 重启后仍然有效
@@ -385,6 +440,8 @@ own-address-unknown:
   explain: "节点从其他节点发来的第一条消息中得知自己的地址。持有全部槽却从未见过其他节点的节点没有地址，所以 CLUSTER \
     SLOTS 中的主机为空。有些客户端库会改用种子节点的主机，有些则会去解析这个空名字。redis-cli 可以正常使用，因此问题\
     不易发现。"
+  evidence:
+    "host \"\", port {port}": "主机 \"\"，端口 {port}"
   fix:
     - 让节点宣告客户端连接它时所用的 IP 地址。
 packet-loss:
@@ -395,6 +452,21 @@ packet-loss:
     端口、占满的链路、云实例的限制、随机丢包的防火墙。在抓包中，同一条连接上隔了一段时间又出现相同的字节。对局域网来\
     说，百分之一已经很高了。手动查看：ping -i 0.2 -c 50，以及两台主机上 nstat 的重传计数。扫描的时间很短，所以常常发\
     现不了百分之几的丢包。"
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "connections with other nodes": "与其他节点的连接"
+    "{resent} of {sent:plural(packet)} retransmitted": "{sent:number} 个数据包中有 {resent} 个被重传"
+    "interface {device}": "网络接口 {device}"
+    "{errors:plural(packet)} with errors": "{errors:number} 个数据包出错"
+    "queueing discipline of {device}": "{device} 的排队规则"
+    "{queue}, which can be configured to drop packets": "{queue}，可配置为丢弃数据包"
+    "cluster bus": "集群总线"
+    "{peers:plural(link)} to other nodes affected": "{peers:number} 条到其他节点的链路受影响"
+    "{count:plural(retransmission)} with {clients:plural(host)}, first connection in frame {first_frame}":
+      "与 {clients:number} 台主机之间有 {count:number} 次重传，首个连接在第 {first_frame} 帧"
+    "{client} and {host}": "{client} 与 {host}"
+    "{count:plural(retransmission)}, first connection in frame {first_frame}":
+      "{count:number} 次重传，首个连接在第 {first_frame} 帧"
   fix:
     - "{shaped} 上的排队规则 {queue} 可能丢弃数据包。如果并非有意设置，以 root 身份删除它。"
     - 测量每一跳的丢包率。
@@ -420,6 +492,16 @@ partition:
     的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪\
     一侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在一台主机上抓包只能看出哪些节点对该主机没有消息。\
     手动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
+  evidence:
+    "CLUSTER NODES of all nodes": "所有节点的 CLUSTER NODES"
+    "cut off from {main} and its partition: {nodes}": "与 {main} 及其所在分区隔绝：{nodes}"
+    "masters with slots in the main partition": "主分区中持有槽的主节点"
+    "{owners} (majority: {has_majority}; 1 = yes, 0 = no)": "{owners}（是否过半：{has_majority}；1 = 是，0 = 否）"
+    "{node:node} and {other:node}": "{node:node} 与 {other:node}"
+    "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}":
+      "双方都在 gossip 中把对方报告为 PFAIL 或 FAIL，首次在第 {first_frame} 帧"
+    "unanswered SYN or PFAIL for the nodes of other hosts: from frame {frame}":
+      "对其他主机上的节点，SYN 没有得到应答或出现 PFAIL：从第 {frame} 帧起"
   fix:
     - 不要向少数派分区写入，因为分区恢复后这些写入可能丢失。
     - 恢复总线端口之间的双向连通：检查防火墙、路由和交换机。从被隔离的节点上测试。
@@ -455,6 +537,12 @@ peer-link-broken:
     明问题。如果第一个数据包就没有应答，说明这两台主机之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，\
     说明超过一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个\
     字段就是那个没有应答的 ping 的时间。"
+  evidence:
+    "{host} to {server:node}": "{host} 到 {server:node}"
+    "SYN {outcome}: first in frame {first_frame}, while pings from {node} arrive":
+      "SYN {outcome}：首次在第 {first_frame} 帧，而来自 {node} 的 ping 能到达"
+    "connect from the host of {observer} to {node}": "从 {observer} 所在的主机连接 {node}"
+    "ping unanswered for {since_seconds} s": "ping 已有 {since_seconds} 秒没有得到应答"
   fix:
     - 测试总线端口和路由。如果路由指向本地网桥或 VPN，把该网络改到集群未使用的地址段。
     - 如果端口被拦截，以 root 身份向其他节点开放它，主机之间的防火墙也要放行。
@@ -478,6 +566,11 @@ stale-ip-after-restart:
   explain: "节点换了地址回来时（容器、DHCP 租约、新主机），会通过自己发起的总线连接告诉其他节点。如果它只知道其他节点的\
     旧地址，而这些地址也变了，例如整个容器集群重启之后，就谁也找不到谁。手动查看：比较其他节点 CLUSTER NODES 中该节点的\
     地址与它实际应答的地址。"
+  evidence:
+    "CLUSTER NODES of {observers:plural(node)}": "{observers:number} 个节点的 CLUSTER NODES"
+    "current address": "当前地址"
+    "connect to {claimed}": "连接 {claimed}"
+    "CLUSTER NODES of {observers:plural(other node)}": "其他 {observers:number} 个节点的 CLUSTER NODES"
   fix:
     - "用 {node} 的新地址重新执行 MEET"
     - 用新地址重新引入该节点。其他节点会通过 gossip 得知这个地址。
@@ -518,6 +611,20 @@ unreachable-from-here:
     容器中或 NAT 之后。两个都拒绝连接，说明主机在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。\
     在抓包中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查\
     看：分别从这里和另一个节点的主机连接这两个端口，然后比较。"
+  evidence:
+    "probe of its bus port from here": "从本机探测其总线端口"
+    "CLUSTER NODES of {observers:plural(other node)}": "其他 {observers:number} 个节点的 CLUSTER NODES"
+    "the node is marked neither PFAIL nor FAIL": "该节点未被标记为 PFAIL 或 FAIL"
+    "connect to {address}": "连接 {address}"
+    "{sender:node} to {client}": "{sender:node} 到 {client}"
+    "MOVED, ASK or a slot map names {node}: frame {moved_frame}": "MOVED、ASK 或槽映射指向 {node}：第 {moved_frame} 帧"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "SYN {outcome}: first in frame {first_frame}, {attempts:plural(attempt)}":
+      "SYN {outcome}：首次在第 {first_frame} 帧，{attempts:number} 次尝试"
+    "{node:node} to {client}": "{node:node} 到 {client}"
+    "MOVED or a slot map names {target}: frame {first_frame}": "MOVED 或槽映射指向 {target}：第 {first_frame} 帧"
+    "connect to {node}": "连接 {node}"
+    "captured connection to {node}": "抓包中到 {node} 的连接"
   fix:
     - 分别从本机和另一个节点测试该端口。如果只有本机不通，修正两者之间的防火墙或路由。
     - 查看服务器监听哪些地址。bind 必须包含客户端能访问的地址，节点也必须宣告该地址。
@@ -569,6 +676,8 @@ firewall-drops:
       unknown_machine: 它的主机
   explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台主机都必须放行进出\
     两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
+  evidence:
+    "{machine} firewall": "{machine} 防火墙"
   fix:
     - 以 root 身份放行来自其他节点的连接。
     - 以 root 身份找到规则“{filter}”，把节点及其客户端的流量排除在外。只有节点需要访问总线端口。
@@ -591,6 +700,11 @@ sent-elsewhere:
   explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采\
     用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台主机用了同一个地址，效\
     果相同。手动查看：在那台主机上执行 ip route get ADDRESS、ip neigh。"
+  evidence:
+    "{machine} ip route get, for {example:node}": "{machine} ip route get，目标为 {example:node}"
+    "{machine} interface with the node's address": "{machine} 上带有该节点地址的网络接口"
+    "{machine} ip neigh, for {example:node}": "{machine} ip neigh，目标为 {example:node}"
+    "{card}, but that host has {real_card}": "{card}，但那台主机的是 {real_card}"
   fix:
     - 除非是有意设置的，否则以 root 身份删除丢弃这些数据包的路由。
     - 检查该主机的路由和地址，恢复到 {host} 的路由。如果错误的路由是 VPN 或网桥添加的，把该网络改到别的地址段。
@@ -612,6 +726,15 @@ large-packets-lost:
     过，所以能建立连接，PING 也有应答。常见的原因是只在部分主机上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己\
     的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping -M \
     do -s 1472 失败。"
+  evidence:
+    "small packets get a reply, but a 9,000-byte packet does not": "小数据包有回复，9,000 字节的数据包没有"
+    "most hosts": "多数主机"
+    "PING to {node}": "向 {node} 发送 PING"
+    "{host} to {server:node}": "{host} 到 {server:node}"
+    "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}":
+      "{connections:number} 个连接，最长 {seconds} 秒未被确认，tcp.stream eq {stream}"
+    "connect from the host of {node} to {other}": "从 {node} 所在的主机连接 {other}"
+    "connect from the host of {other} to {node}": "从 {other} 所在的主机连接 {node}"
   fix:
     - 以 root 身份把两台主机的 MTU 设为与其他主机相同，并写入它们的网络配置。
     - 调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
@@ -632,6 +755,13 @@ high-latency:
   explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台主机进入网络的路上：链路占满\
     或被限速、主机在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延迟，\
     因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"
+  evidence:
+    "ss -ti on the hosts": "各主机上的 ss -ti"
+    "{ms} ms": "{ms} 毫秒"
+    "queueing discipline of {device}": "{device} 的排队规则"
+    "{queue}, which can be configured to delay packets": "{queue}，可配置为延迟数据包"
+    "{client} to {server:node}": "{client} 到 {server:node}"
+    "SYN to SYN-ACK took at least {ms} ms: frame {frame}": "从 SYN 到 SYN-ACK 至少用了 {ms} 毫秒：第 {frame} 帧"
   fix:
     - "{shaped} 上的排队规则 {queue} 会延迟数据包。如果并非有意设置，以 root 身份删除它。"
     - 找出增加延迟的那一跳。
@@ -677,6 +807,9 @@ published-without-announce:
   explain: |
     集群客户端先向一个节点询问所有节点的地址，再连接这些地址。容器中的节点只知道自己在容器网络中的地址和内部端口。
     发布端口不会改变节点报告的内容。手动查看：通过发布的端口执行 CLUSTER SLOTS。
+  evidence:
+    "port {inside} is published as {outside}": "端口 {inside} 发布为 {outside}"
+    "the port of {node} is published": "{node} 的端口已发布"
   fix:
     - 如果客户端在容器网络之外，使用主机网络。
     - "或者同时发布总线端口，且只允许其他节点访问。在每个节点上，把 cluster-announce-ip、cluster-announce-port 和 \
@@ -696,6 +829,8 @@ bus-port-not-published:
   explain: |
     节点按通告的地址通过集群总线端口互相连接：客户端端口加 10000，或者 cluster-port。如果只发布了客户端端口，
     redis-cli --cluster create 会一直等待节点加入。
+  evidence:
+    "port {port} is published, {bus_port} is not": "端口 {port} 已发布，{bus_port} 未发布"
   fix:
     - 同时发布端口 {bus_port}，且只允许其他节点访问。如果发布后的端口号不同，把 cluster-announce-bus-port 设为该端口号。
 published-port-unused:
@@ -705,6 +840,8 @@ published-port-unused:
   explain: |
     在“6380:6379”这样的端口映射中，第二个数字是容器内的端口。它必须与服务器的 port 设置一致，Kubernetes Service 的
     targetPort 也是如此。Sentinel 默认监听 26379。手动查看：对发布的端口执行 redis-cli PING。
+  evidence:
+    "the container port is {published}": "容器端口为 {published}"
   fix:
     - 把 {place} 处的容器端口改为 {port}。
 announced-port-unused:
@@ -714,6 +851,8 @@ announced-port-unused:
   explain: |
     Docker 主机的地址必须与发布的端口一起通告，容器自己的名称或地址则必须与服务器监听的端口一起通告。没有设置通告端口时，
     服务器通告它监听的端口。
+  evidence:
+    "announces {address}": "宣告 {address}"
   fix:
     - 让 {node} 通告端口 {port}。
 announced-address-shared:
@@ -723,6 +862,9 @@ announced-address-shared:
   explain: |
     cluster-announce-ip、replica-announce-ip 及相应的端口设置必须唯一标识一个服务器。为另一台主机或另一个容器复制的配置
     文件常常仍保留着原来的地址。
+  evidence:
+    "announces {address}": "宣告 {address}"
+    "{count} replicas at {address}": "{address} 上有 {count} 个从节点"
   fix:
     - 让每个服务器通告它自己的地址和端口。
   cases:

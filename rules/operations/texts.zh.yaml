@@ -44,6 +44,12 @@ mixed-versions:
     法同步。7.0 与 7.2 之间会丢失分片 ID，新命令和函数在旧版本的节点上会失败。总线消息的扩展（主机名、分片 ID）是 7.0 \
     引入的。Redis 7.2.0 到 7.2.6 以及 7.4.0 到 7.4.1 会把它们发给所有节点，而 7.0 之前的节点读不了这样的消息。更新的版\
     本和 Valkey 会先询问对方。手动查看：每个节点 INFO server 中的 redis_version。"
+  evidence:
+    "{versions} versions, the last start was {last_start_seconds:duration} ago":
+      "{versions} 个版本，最近一次启动在 {last_start_seconds:duration}前"
+    "the bus": "集群总线"
+    "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}":
+      "{with_extensions} 个带扩展，{without_extensions} 个不带：{node}，第 {frame} 帧"
   fix:
     - 列出并完成升级的剩余步骤。从节点接管之前，绝不要重启主节点。
   cases:
@@ -77,6 +83,8 @@ toolchain:
     reshard 和 fix 却会在槽移动到一半时停止。从 5.0 起，redis-cli --cluster 不用 Ruby 就能完成同样的工作。较新的 \
     redis-cli 或 valkey-cli 能用于较旧的服务器；较旧的只能在它认识的命令范围内用于较新的服务器。rcdoctor 只查询搜索路径\
     中程序的版本，不会启动被检查的目录中的任何程序。"
+  evidence:
+    "version {version}": "版本 {version}"
   fix:
     - 在 {machine} 上以 root 身份安装或升级这些软件包：{packages}。
     - 重新编译 OpenSSL 扩展。如果失败，请重新编译 Ruby。
@@ -97,6 +105,9 @@ unexplained:
   impact: 未知：rcdoctor 没有对应的规则，应由人来查看。
   explain: "规则只认识已知的故障。没有规则提到、却仍然不正常的情况列在这里：不是 ok 的状态、客户端此刻或直到抓包结束都\
     得到的错误、日志中新的警告。"
+  evidence:
+    "-{name}: first in frame {first_frame}": "-{name}：首次在第 {first_frame} 帧"
+    "a Sentinel that does not know the command SENTINEL (rename-command)": "不认识 SENTINEL 命令的 Sentinel（rename-command）"
   fix:
     - 查看该节点的日志，并了解最近有什么变更。
   cases:
@@ -142,6 +153,9 @@ limit-ahead:
   rests_on: "近期的增长速度"
   impact: 届时它会以 OOM 拒绝写入。
   explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
+  evidence:
+    "{node:node} INFO, over {seconds:duration}": "{node:node} INFO，历时 {seconds:duration}"
+    "{amount:number} of {maximum:number}": "{amount:number}，上限 {maximum:number}"
   fix:
     - 查看是哪些键或客户端占用了内存。
   cases:

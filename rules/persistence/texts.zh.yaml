@@ -55,6 +55,8 @@ aof-rewrite-failing:
     fork 的内存不足，或没有目录的写权限，重写就会失败。文件按 auto-aof-rewrite-percentage 增长后，服务器会再次尝试，\
     失败后间隔越来越长。手动查看：INFO persistence 中的 aof_last_bgrewrite_status 为 err；比较 aof_current_size 与 \
     aof_base_size。"
+  evidence:
+    "{free_bytes:bytes} free": "剩余 {free_bytes:bytes}"
   fix:
     - 从日志中找出原因并排除。重写需要磁盘空间、可写的数据目录和用于 fork 的内存。
     - "{node.volume_advice}"
@@ -78,6 +80,8 @@ aof-write-failing:
     务器会不断尝试，并对写请求应答 “MISCONF Errors writing to the AOF file”。在 appendfsync always 下，它会直接退出，\
     以免违背承诺。一旦追加成功，它会自行恢复。手动查看：INFO persistence 中的 aof_last_write_status 为 err；日志中有 \
     “Error writing to the AOF file: No space left on device”。"
+  evidence:
+    "{free_bytes:bytes} free": "剩余 {free_bytes:bytes}"
   fix:
     - 释放磁盘空间（不要删除 AOF），或调高配额、文件大小限制。之后服务器无需重启即可恢复。
     - "{node.volume_advice}"
@@ -94,6 +98,9 @@ data-file-gone:
   explain: "只要有进程打开着，被删除的文件就仍然存在，所以服务器会继续写入，报告 aof_last_write_status:ok，毫无察觉。\
     但文件名已经消失，进程一结束，数据也就没有了。清理脚本，或者在数据目录上挂载了别的文件系统，都会造成这种情况。手\
     动查看：ls -l /proc/PID/fd 会在该文件后面显示 “(deleted)”。"
+  evidence:
+    "files of {node:node}": "{node:node} 的文件"
+    "{path} is missing": "缺少 {path}"
   fix:
     - 不要重启服务器，因为它的数据只在内存中。写入一份新的 AOF。
     - 如果因数据目录被删除而导致重写失败，请重新创建该目录。除非另一个节点拥有数据并已成为主节点，否则重启会丢失数据。
@@ -121,6 +128,15 @@ data-lost:
     重启了它，它是空的，却仍是主节点，从节点也会复制这个状态。在集群中，键按哈希分散到各个槽，所以键远少于应有份额的\
     主节点很明显。手动查看：每个主节点上的 DBSIZE；INFO commandstats 中的 flushall；主节点及其从节点的 \
     uptime_in_seconds。"
+  evidence:
+    "{keys:plural(key)}; about {expected:number} expected, based on the other masters":
+      "{keys:number} 个键；根据其他主节点推算，应有约 {expected:number} 个"
+    "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}":
+      "{uptime_seconds:duration}前启动，FLUSHALL 和 FLUSHDB：{flushes:number} 次调用"
+    "{keys:plural(key)}, rdb_changes_since_last_save:{changes}": "{keys:number} 个键，rdb_changes_since_last_save:{changes}"
+    "{node:node} to {replica:node}": "{node:node} 到 {replica:node}"
+    "+FULLRESYNC with an empty file: frame {frame}": "+FULLRESYNC 传输的是空文件：第 {frame} 帧"
+    "full sync with a different replication ID, keys loaded: 0": "全量同步，复制 ID 不同，keys loaded: 0"
   fix:
     - 在完成备份之前暂停 AOF 重写。被清空的数据只会在 AOF 中保留到下一次重写。
     - 在保存操作覆盖文件之前，把数据目录复制到新目录 BACKUP_DIR。
@@ -183,6 +199,9 @@ disk-full:
       unknown: ""
   explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动\
     查看：服务器日志中的“No space left on device”。"
+  evidence:
+    "{free_bytes:bytes} free now": "当前剩余 {free_bytes:bytes}"
+    "{free_inodes:plural(inode)} free now": "当前剩余 {free_inodes:number} 个 inode"
   fix:
     - 让 {holder} 关闭已删除的文件，以释放它占用的空间。
     - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
@@ -223,6 +242,9 @@ loading-long:
   explain: "服务器启动后读取 RDB 或 AOF，得到全量副本的从节点也要读取它；每 GB 需要几秒。期间它只应答少数命令，\
     集群总线也很少应答。如果加载时间超过 cluster-node-timeout，其他节点会把它标记为 FAIL，由从节点接替，这是正常的。\
     手动查看：INFO persistence 中的 loading_loaded_perc 和 loading_eta_seconds。"
+  evidence:
+    "-LOADING for {clients:plural(client)}: first in frame {first_frame}":
+      "{clients:number} 个客户端收到 -LOADING：首次在第 {first_frame} 帧"
   fix:
     - 等待数据集加载完成；loading_eta_seconds 是剩余时间。重启会使加载从头开始。
     - 如果不能等待，请提升一个从节点。该从节点尚未收到的写入会丢失。
@@ -238,6 +260,8 @@ no-persistence-in-shard:
   explain: "从节点能防止单个节点失效造成的损失，但防不住主节点在故障转移之前重启：那时它们会复制空的数据集。\
     如果数据无法从别处恢复，主节点及其从节点都应做持久化。缓存不需要持久化，因此如果服务器可以淘汰任何键、\
     大多数键有过期时间，或者还没有键，这就只是一条提示。"
+  evidence:
+    "{keys} keys, {expires} of them with a TTL": "{keys} 个键，其中 {expires} 个带 TTL"
   fix:
     - 打开持久化：沿用其他分片的设置，没有则用 AOF
     - 在主节点及其从节点上启用 AOF。每个节点都需要两倍于数据集的磁盘空间。
@@ -321,6 +345,11 @@ rdb-save-failing:
     这件事，所以没有从节点接管。关闭 stop-writes-on-bgsave-error 只会让提示消失，数据并不安全，最多是权宜之计。手动\
     查看：INFO persistence 中的 rdb_last_bgsave_status 为 err，日志说明原因（“Failed opening the temp RDB file”、“\
     Can't save in background: fork: Cannot allocate memory”）。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
+    "{free_bytes:bytes} free": "剩余 {free_bytes:bytes}"
+    "-MISCONF for {clients:plural(client)}: first in frame {first_frame}":
+      "{clients:number} 个客户端收到 -MISCONF：首次在第 {first_frame} 帧"
   fix:
     - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
     - 服务器需要一个其用户可写的专用数据目录，且所在文件系统以读写方式挂载。绝不能让该用户成为 / 等系统目录的属主。
@@ -404,6 +433,9 @@ dump-not-loaded:
     存在，它就以空数据启动，不作任何提示。appendonly yes 时，服务器从不读取 RDB：把 dump.rdb 复制到目录中来恢复备份，\
     得到的是空的服务器，第一次保存之后 dump.rdb 也会变空。如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得\
     到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；启动日志中没有 “DB loaded from disk”。"
+  evidence:
+    "{bytes:bytes}, older than the process": "{bytes:bytes}，早于进程启动"
+    "{keys:plural(key)}": "{keys:number} 个键"
   fix:
     - 在文件被覆盖之前先备份。
     - "加载该文件会丢弃启动以来的全部写入，请先导出需要的部分。重启期间要避免故障转移，否则从节点的数据集会取代恢复\
@@ -450,6 +482,8 @@ no-volume:
   explain: |
     容器内、匿名卷或 emptyDir 中的文件，在 docker compose down 或 Pod 迁移之后就不存在了。nodes.conf 保存着节点的 ID 和槽，
     所以集群节点即使只用作缓存，也需要一个卷。
+  evidence:
+    "no named volume, bind mount or claim holds {path}": "{path} 不在任何命名卷、绑定挂载或卷声明中"
   fix:
     - 先把文件从运行中的容器里复制出来，因为新卷是空的。
     - 为每个服务器的 {path} 提供独立的卷：使用命名卷，或 StatefulSet 的 volumeClaimTemplates。

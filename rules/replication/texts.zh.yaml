@@ -12,6 +12,9 @@ copy-differs:
   explain: "从节点执行主节点发来的命令。它不认识的命令（只在从节点上设置了 rename-command）、不允许执行的命令，或它\
     自己的写入，会让两份数据逐渐不同，直到下一次全量复制才会纠正。手动查看：两边的 DBSIZE；从节点日志中的“This \
     replica is sending an error to its master”。"
+  evidence:
+    "{keys:plural(key)}": "{keys:number} 个键"
+    "{master_keys:plural(key)}": "{master_keys:number} 个键"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
     - 让写入从节点的客户端改为写入主节点，并把从节点设为只读。
@@ -47,6 +50,13 @@ full-sync-loop:
     点规定的上限，主节点就断开它，同步只能从头再来。写入量足够大时，这会没完没了。复制积压缓冲区太小，同步完成之后也\
     会出现同样的情况。repl-timeout 超时、从节点无法加载文件，或者主节点重启，也会让全量同步重来。手动查看：主节点 \
     INFO stats 中的 sync_full 不断增加，日志里有 “overcoming of output buffer limits”。"
+  evidence:
+    "{master:node} to {replica:node}": "{master:node} 到 {replica:node}"
+    "+FULLRESYNC: frames {first_frame} to {last_frame}": "+FULLRESYNC：第 {first_frame} 至 {last_frame} 帧"
+    "{count} full syncs, less than two minutes apart": "{count} 次全量同步，间隔不到两分钟"
+    "connection closed after {seen:bytes} of the RDB file: tcp.stream eq {stream}":
+      "RDB 文件传输 {seen:bytes} 后连接被关闭：tcp.stream eq {stream}"
+    "{master} log": "{master} 日志"
   fix:
     - 在所有节点上提高从节点输出缓冲区的上限
     - 如果主节点内存充足，让它能缓存全量同步期间的全部写入。否则请减少写入，直到同步完成。
@@ -120,6 +130,12 @@ link-flapping:
     出缓冲区上限低于 repl-backlog-size 也会让从节点每次追赶时被断开（Redis 6.2.6）。主节点运行时间很长时，仅凭计数器\
     无法确定重连的时间，此时扫描需要主节点的日志，或者使用 rcdoctor watch。手动查看：INFO stats 中的 sync_partial_ok \
     和 sync_full，以及两边的日志。"
+  evidence:
+    "{master:node} to {replica:node}": "{master:node} 到 {replica:node}"
+    ? "+CONTINUE {count:plural(time)}, offset advanced by {moved:bytes}, {by_master} links closed by the master: frames \
+      {first_frame} to {last_frame}"
+    : "+CONTINUE {count:number} 次，偏移量前进 {moved:bytes}，{by_master} 条链路由主节点关闭：第 {first_frame} 至 {last_frame} \
+      帧"
   fix:
     - 从主节点及其从节点的日志中查明连接断开的原因。
     - 如果日志中既没有超时也没有缓冲区超限，请排查是否有防火墙、代理或脚本关闭连接。
@@ -148,6 +164,10 @@ master-down:
     同意，并且有可以提升的从节点。没有 Sentinel 时，只能人工处理。“Connection refused” 说明没有进程监听该端口；如果\
     只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
     master_link_status:down。"
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "replicas and Sentinels": "从节点和 Sentinel"
+    "{fail_votes} of {observers} cannot reach the master": "{observers} 个中有 {fail_votes} 个连不上主节点"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 查看从节点的日志，确认该名称在从节点上是否也无法解析。如果在那里可以解析，则主节点已宕机。
@@ -198,6 +218,10 @@ master-moved:
   rests_on: "新服务器的端口和运行时间"
   impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有。
   explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
+  evidence:
+    "role:master, no replicas, started {uptime_seconds:duration} ago": "role:master，没有从节点，{uptime_seconds:duration}前启动"
+    "connect to {old:address}": "连接 {old:address}"
+    "fails": "失败"
   fix:
     - 确认 {node} 就是原先位于 {old} 的服务器。同步会替换数据，因此让任何服务器跟随其他节点之前都要先备份。
     - 如果 {node} 持有最新数据，让每个从节点指向新地址。
@@ -233,6 +257,8 @@ masterauth-latent:
     点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须\
     能认证到其他所有节点。没有密码的节点会拒绝 AUTH，所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。\
     手动查看：用每个节点的 masteruser 和 masterauth 在其他所有节点上执行 AUTH。"
+  evidence:
+    "user {user} {result}": "用户 {user} {result}"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为其他节点要求的密码 MASTER_PASSWORD。
@@ -246,6 +272,17 @@ masterauth-missing:
     已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
     从节点会不断重连：7.0.15 没有任何停顿（每秒 3500 个连接），更旧的版本每秒一次。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
     CONFIG GET masterauth 为空，日志反复出现 “NOAUTH Authentication required”。集群中角色会变，所以每个节点都要同时设置这两项，并使用同一个密码。"
+  evidence:
+    "{replica:node} to {master:node}": "{replica:node} 到 {master:node}"
+    "{attempts:plural(attempt)} in {seconds:duration}, {per_second:number} per second":
+      "{seconds:duration}内 {attempts:number} 次尝试，每秒 {per_second:number} 次"
+    "{replica:node} to {master:node}, {first_at}": "{replica:node} 到 {master:node}，{first_at}"
+    "PSYNC returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}":
+      "PSYNC 返回 -NOAUTH：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "AUTH to {master} with the credentials of {replica}": "用 {replica} 的凭据向 {master} 发送 AUTH"
+    "captured authentication at {master}": "抓包中 {master} 上的认证"
+    "{replica} log": "{replica} 日志"
+    "no password": "没有密码"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
@@ -270,6 +307,17 @@ masterauth-wrong:
     然看起来正常。在抓包中，每次尝试都以 RST 结束，因为从节点在应答还没有收完时就关闭了连接。手动查看：从节点上 INFO \
     replication 显示 master_link_status:down，日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带\
     有 WRONGPASS、“invalid password” 或 “no password is set”。Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的认证。"
+  evidence:
+    "{replica:node} to {master:node}, {first_at}": "{replica:node} 到 {master:node}，{first_at}"
+    "AUTH returned an error: frame {first_frame}, tcp.stream eq {stream}":
+      "AUTH 返回错误：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "{replica:node} to {master:node}": "{replica:node} 到 {master:node}"
+    "{attempts:plural(attempt)} in {seconds:duration}": "{seconds:duration}内 {attempts:number} 次尝试"
+    "AUTH to {master} with the credentials of {replica}": "用 {replica} 的凭据向 {master} 发送 AUTH"
+    "captured authentication at {master}": "抓包中 {master} 上的认证"
+    "{replica} log": "{replica} 日志"
+    "wrong password": "密码错误"
+    "no password wanted": "主节点不需要密码"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为主节点要求的密码 MASTER_PASSWORD。在配置文件及其包含的文件中，以最后一行 masterauth 为准。
@@ -286,6 +334,8 @@ masters-follow-each-other:
   impact: 没有节点接受写入，写入都得到 READONLY。
   explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 \
     master_host。"
+  evidence:
+    "replicaof names {other}": "replicaof 指向 {other}"
   fix:
     - 让该分片只有一个主节点
     - 比较两台服务器的数据，并备份将要放弃的那一份。
@@ -332,6 +382,13 @@ min-replicas-blocks-writes:
   explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。\
     它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。手动查看：INFO replication 中的 \
     min_slaves_good_slaves。"
+  evidence:
+    "connect to {gone:address}": "连接 {gone:address}"
+    "the replica is down": "该从节点已宕机"
+    "{replica} to {node:node}": "{replica} 到 {node:node}"
+    "replication ended at {left_at}": "复制于 {left_at} 中断"
+    "-NOREPLICAS for {clients:plural(client)}: first in frame {first_frame}":
+      "{clients:number} 个客户端收到 -NOREPLICAS：首次在第 {first_frame} 帧"
   fix:
     - 要求的从节点数与现有的一致
     - 启动已宕机的从节点。
@@ -354,6 +411,10 @@ no-room-for-copy:
   impact: 从节点没有数据，并立即重新开始；每次都让主节点发送全部数据。
   explain: "从节点先把收到的完整副本写入自己数据目录中的一个文件，再从文件加载。如果磁盘已满，或者目录不可写，从节点就会放弃，然后再次请求全量同步。手动查看：从节点的日志中提到 “DB dump file needed \
     for MASTER <-> REPLICA synchronization”。"
+  evidence:
+    "disk of {folder}": "{folder} 所在的磁盘"
+    "{free_bytes:bytes} free": "剩余 {free_bytes:bytes}"
+    "{replica} log": "{replica} 日志"
   fix:
     - 为从节点的数据目录腾出磁盘空间，并确认服务器对该目录有写权限。
     - "{replica.volume_advice}"
@@ -371,6 +432,12 @@ repl-backlog-too-small:
   impact: 短暂中断之后从节点就需要全量同步，要付出一次 fork 和传输全部数据的代价。
   explain: "复制积压缓冲区保存最新的写入。短暂断开的从节点可以从中补上错过的部分；如果错过的超过了它的容量，就要重新发送全部数据。它至少应当能容纳一分钟的写入。在抓包中，这表现为带着主节点自己的复制 ID 的 PSYNC \
     得到了 FULLRESYNC。手动查看：INFO stats 中的 sync_partial_err 统计了来得太迟的从节点。"
+  evidence:
+    "current write rate": "当前写入速率"
+    "{rate:bytes} per second": "每秒 {rate:bytes}"
+    "{replica:node} to {node:node}": "{replica:node} 到 {node:node}"
+    "PSYNC with the master's replication ID returned FULLRESYNC: frame {frame}, tcp.stream eq {stream}":
+      "带主节点复制 ID 的 PSYNC 返回 FULLRESYNC：第 {frame} 帧，tcp.stream eq {stream}"
   fix:
     - 在所有节点上加大复制积压缓冲区
   cases:
@@ -398,6 +465,14 @@ replica-lagging:
   explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点没有回应，或者落后很多：可能是它停顿了（慢命令、fork、\
     使用交换区），主机过载，或者网络太慢，跟不上写入。在抓包中，只有看到了连接的开始，才能知道它落后多少。手动查看：主\
     节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
+  evidence:
+    "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK":
+      "{replica}：落后 {lag_bytes} 字节，距上次 ACK {lag_seconds} 秒"
+    "{replica:node} to {master:node}": "{replica:node} 到 {master:node}"
+    "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}":
+      "{seconds:duration}内 REPLCONF ACK {acks:number} 次：tcp.stream eq {stream}，最后一个数据包在第 {frame} 帧"
+    "REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last ACK, {most:bytes} at most, tcp.stream eq {stream}":
+      "REPLCONF ACK {acks:number} 次：最后一次 ACK 时落后 {bytes:bytes}，最多落后 {most:bytes}，tcp.stream eq {stream}"
   fix:
     - 查明从节点变慢的原因。
     - 如果从节点并不繁忙，请检查它与主节点之间的网络是否丢包或带宽不足。
@@ -435,6 +510,10 @@ replica-older-rdb-version:
     TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。\
     手动查看：从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的\
     从节点，就会出现这种情况。"
+  evidence:
+    "reads RDB versions up to {replica_rdb}": "最高能读取 RDB 版本 {replica_rdb}"
+    "writes RDB version {master_rdb}": "写出 RDB 版本 {master_rdb}"
+    "{hashes:plural(hash has|hashes have)} a field with a TTL": "{hashes:number} 个哈希含有带 TTL 的字段"
   fix:
     - 在从节点上安装 {master_version}。不要降级主节点，因为旧版本无法加载它的数据。
     - 在不带 RDB 和 AOF 文件的情况下启动升级后的从节点，通过全量同步补回被拒绝的写入。
@@ -448,6 +527,9 @@ replica-refuses-stale-reads:
   message: 在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取
   impact: 从从节点读取的客户端会从这里得到错误。
   explain: replica-serve-stale-data 为 no 时，复制连接断开的从节点不返回旧值，而是对几乎所有命令应答 MASTERDOWN。这是一种取舍，受影响的是从从节点读取（READONLY）的客户端。
+  evidence:
+    "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}":
+      "{clients:number} 个客户端收到 -MASTERDOWN：首次在第 {first_frame} 帧"
   fix:
     - 查看从节点的日志，查明复制连接断开的原因。
     - 如果客户端可以接受过期数据，可在连接修复之前让从节点继续提供读服务。
@@ -488,6 +570,9 @@ replica-wrong-master-address:
   explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址后来变了，而从节点错过了这次变更，\
     从节点就会继续使用旧地址。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\
     把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
+  evidence:
+    "{replica:node} to {master:node}": "{replica:node} 到 {master:node}"
+    "PSYNC accepted: frame {frame}, tcp.stream eq {stream}": "PSYNC 被接受：第 {frame} 帧，tcp.stream eq {stream}"
   fix:
     - 让 {replica} 重新查找它的主节点
     - 检查主节点通告的地址；如果从节点无法连接该地址，请改正。
@@ -531,6 +616,17 @@ replication-link-down:
       tls: 双方的 TLS 不一致
       refused_step: 主节点不认识复制所用的命令（rename-command）
       down: ""
+  evidence:
+    "AUTH to {master} with the credentials of {replica}": "用 {replica} 的凭据向 {master} 发送 AUTH"
+    "{replica} and {master}, by their files": "{replica} 与 {master}，根据它们的文件"
+    "{replica} log": "{replica} 日志"
+    "{master} log": "{master} 日志"
+    "connect from the host of {replica} to {master}": "从 {replica} 所在的主机连接 {master}"
+    "master_link_status:up, no ACK for {since_seconds} s": "master_link_status:up，已有 {since_seconds} 秒没有 ACK"
+    "PSYNC was renamed or disabled": "PSYNC 已被改名或禁用"
+    "REPLCONF was renamed or disabled": "REPLCONF 已被改名或禁用"
+    "PSYNC and REPLCONF was renamed or disabled": "PSYNC 和 REPLCONF 已被改名或禁用"
+    "REPLCONF and PSYNC was renamed or disabled": "REPLCONF 和 PSYNC 已被改名或禁用"
   cases:
     logged:
       message: "{replica:node} 尝试了 {attempts:number} 次，仍未与主节点 {master:node} 完成同步"
@@ -585,6 +681,11 @@ replication-user-noperm:
     有 psync、replconf 和 ping 的权限。停用 default 用户的人，必须给从节点另外准备一个用户。用户不存在或被停用时，主节\
     点返回 WRONGPASS，看起来像是密码错误，命令没有权限时返回 NOPERM；主节点的 ACL LOG 才能区分。手动查看：主节点上的 \
     ACL LOG 和 ACL GETUSER。"
+  evidence:
+    "{replica:node} to {master:node}, {first_at}": "{replica:node} 到 {master:node}，{first_at}"
+    "rejected with -NOPERM: frame {first_frame}, tcp.stream eq {stream}":
+      "被 -NOPERM 拒绝：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "{replica} log": "{replica} 日志"
   fix:
     - 让该用户在每个节点上都能复制
     - 在分片的每个节点上授予该用户复制权限。
@@ -628,6 +729,10 @@ two-masters:
     它变成从节点。没有什么会通知旧主节点的客户端：它们的连接仍然可用。主节点在没有从节点 repl-backlog-ttl 秒之后会丢\
     弃两个复制 ID（Redis 7.2.11），此后只有更早的扫描才能把两台服务器联系起来。手动查看：其中一个的 INFO replication \
     中的 master_replid2，等于另一个的 master_replid。"
+  evidence:
+    "promoted by {reason}: frame {frame}": "由 {reason} 提升：第 {frame} 帧"
+    "{client} to {other:node}": "{client} 到 {other:node}"
+    "writes still succeed after the promotion": "提升之后写入仍然成功"
   fix:
     - 如果 {other} 是有意分离出去的，请保持两台服务器不变。否则请决定保留哪份数据，并把所有客户端切换到那台服务器。
     - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
@@ -678,6 +783,10 @@ only-copy:
   explain: "从节点重新连接后会成为主节点的完整副本，不管双方各有什么数据。主节点空着重启，或从较旧的快照重启，就不再延续从节点所跟随的复制历史。此时修复密码、地址或防火墙，会删掉最新的数据，甚至全部数据。手动查看：\
     比较双方 INFO replication 中的 master_replid、master_replid2、second_repl_offset 和 master_repl_offset。键的数量不能作为证据，\
     因为键会被删除或过期。"
+  evidence:
+    "replication ID {replid}, offset {offset}": "复制 ID {replid}，偏移量 {offset}"
+    "replication ID {master_replid}, offset {master_offset}": "复制 ID {master_replid}，偏移量 {master_offset}"
+    "loaded at startup: {loaded}": "启动时加载：{loaded}"
   fix:
     - 让更完整的副本成为主节点，或者先保存它
     - 先不要修复复制连接，因为同步会覆盖从节点的数据。请先保存数据。
@@ -703,6 +812,9 @@ unrelated-masters:
   impact: 如果客户端通过同一个 Service 访问这些 Pod，一个连接写入的键在下一个连接上可能读不到。
   explain: "StatefulSet 或 Deployment 的副本是 Pod 的副本，而不是主节点的从节点。没有 replicaof 或集群模式时，每台服务器都以主节点启动，\
     各有自己的数据，而 Service 会把连接分散到所有服务器上。手动查看：不止一个 Pod 的 INFO replication 显示 role:master。"
+  evidence:
+    "role:master on {pods}": "{pods} 上为 role:master"
+    "{masters} pods without replicaof or cluster-enabled": "{masters} 个 Pod 没有 replicaof 或 cluster-enabled"
   fix:
     - 如果这些 Pod 应当有相同的数据，请先备份每个主节点。服务器成为从节点时会丢失自己的数据。
     - 然后只运行一个 Pod，或者让其余 Pod 以 replicaof 启动，并且只向主节点写入。

@@ -6,6 +6,8 @@ address-wrong:
   explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，\
     也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，或者被防火墙阻断。手动查看：SENTINEL MASTER \
     NAME 显示 num-slaves 为 0，并带有 s_down。"
+  evidence:
+    "connect to {master:address}": "连接 {master:address}"
   fix:
     - 如果 {master} 是正确的地址，请确认主节点在运行，且端口未被防火墙拦截。
     - 否则，改为监控主节点的实际地址（MASTER_HOST 和 MASTER_PORT）。
@@ -23,6 +25,9 @@ commands-refused:
   explain: "要提升从节点，Sentinel 会发送 MULTI、SLAVEOF NO ONE、CONFIG REWRITE、CLIENT KILL 和 EXEC；其中一个被拒绝，就什么也不会发生。\
     Sentinel 通过服务器的 __sentinel__:hello 频道找到彼此；从 Redis 7.0 起，新用户默认不能使用任何频道。手动查看：服务器上的 ACL GETUSER、\
     ACL LOG 和 COMMAND INFO SLAVEOF；Sentinel 日志中的 “-failover-abort-slave-timeout”。"
+  evidence:
+    "user {user} lacks {permissions}": "用户 {user} 缺少 {permissions}"
+    "unknown": "未知命令"
   fix:
     - 为 Sentinel 使用的用户授予缺少的权限。
   cases:
@@ -44,6 +49,9 @@ config-not-saved:
   explain: "Sentinel 在配置文件中记录谁是主节点、认识哪些 Sentinel，以及为哪个纪元投过票。故障转移时，它也让各服务器写下新的角色（CONFIG REWRITE）。为此它们需要写入所在目录的权限。\
     常见的障碍是 Kubernetes 的 ConfigMap，以及 /etc 下属于 root 的文件。手动查看：日志中的 “was not able to save the new configuration on disk” \
     或 “CONFIG REWRITE failed”。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
+    "the volume mounts this file instead of its directory": "卷挂载的是这个文件，而不是它所在的目录"
   fix:
     - 运行该进程的用户需要对配置文件及其目录有写权限。如果该目录是 /etc 等系统目录，请改用一个专用的子目录。
     - 启动时把配置文件复制到可写的卷，并用该文件启动。ConfigMap 或单独挂载的文件无法被重写。
@@ -69,6 +77,9 @@ down-after-too-short:
   explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点\
     已下线并提升从节点，尽管什么也没有坏。手动查看：服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+\
     switch-master”。"
+  evidence:
+    "{command} took {pause_ms:number} ms": "{command} 耗时 {pause_ms:number} 毫秒"
+    "{witness:node} log": "{witness:node} 日志"
   fix:
     - 给主节点更长的应答时间。
     - 找出发送慢命令的客户端，把操作拆分为较短的命令。
@@ -91,6 +102,12 @@ failover-failing:
       no_quorum: "认为主节点已下线的 Sentinel 似乎没有达到 quorum"
   explain: "选出的 Sentinel 会挑选一个从节点，并让它成为主节点。如果某一步失败，它就放弃，要等两倍的 failover-timeout 之后才再次尝试。选举需要全部 Sentinel 中过半数的投票，\
     已宕机的也计算在内，与 quorum 无关。手动查看：Sentinel 日志中的 “-failover-abort-…”。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
+    "still reports {master} as the master in frame {last_frame}: epoch {epoch}, config epoch {config_epoch}":
+      "在第 {last_frame} 帧仍报告 {master} 为主节点：纪元 {epoch}，配置纪元 {config_epoch}"
+    "{attempts:plural(attempt)} to connect failed: first in frame {frame}":
+      "{attempts:number} 次连接尝试失败：首次在第 {frame} 帧"
   fix:
     - 查看为什么没有符合条件的从节点。从节点必须可达、最近保持同步，且优先级大于 0。
     - 确认从节点上没有 ACL 规则或 rename-command 配置禁用了 SLAVEOF、CONFIG 或 CLIENT。
@@ -119,6 +136,9 @@ failovers-often:
   explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。\
     对正常主节点手动发起的故障转移不计入。手动查看：\
     在 Sentinel 的日志中查找 +sdown 和 +switch-master。"
+  evidence:
+    "{node:node} log": "{node:node} 日志"
+    "first seen as the master in frame {frame}": "首次作为主节点出现在第 {frame} 帧"
   fix:
     - 查看每次故障转移的触发原因。
     - 查明服务器是否出现停顿。
@@ -174,6 +194,13 @@ login-refused:
     个 PING 都会得到 NOAUTH，超过 down-after-milliseconds 后，服务器就被认为已宕机。主节点和所有从节点的密码必须相同，\
     因为角色会变。手动查看：SENTINEL MASTER NAME 中 last-ping-reply 很新，而 last-ok-ping-reply 很旧；服务器的 ACL \
     LOG 会指明用户。"
+  evidence:
+    "{observer:node} SENTINEL MASTERS and REPLICAS": "{observer:node} SENTINEL MASTERS 和 REPLICAS"
+    "{server} replies to each PING with an error": "{server} 对每个 PING 都回复错误"
+    "not a password of the user {user} on {server}": "不是 {server} 上用户 {user} 的密码"
+    "user {user} does not exist": "用户 {user} 不存在"
+    "PING, INFO, PUBLISH and SUBSCRIBE are rejected": "PING、INFO、PUBLISH 和 SUBSCRIBE 被拒绝"
+    "sentinel auth-pass {name} is missing or is not accepted": "sentinel auth-pass {name} 缺失或未被接受"
   fix:
     - 把主节点的密码告诉 Sentinel
     - "把 Sentinel 所用用户在 {teach:node} 上的密码 MASTER_PASSWORD 告知各 Sentinel。\
@@ -225,6 +252,8 @@ loopback-address:
   impact: 其他主机上的客户端找不到主节点；其他 Sentinel 和从节点也无法跟随它。
   explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、\
     Sentinel 和客户端都在同一台主机上的情况。手动查看：SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
+  evidence:
+    "elsewhere": "其他位置"
   fix:
     - "改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。请先在所有这些 Sentinel 上移除该主节点，否则\
       剩下的 Sentinel 会再次传播旧地址。"
@@ -274,6 +303,9 @@ no-replica-to-promote:
     ”。它用于远处的副本，却很容易随配置文件复制到所有从节点。设置了 replica-announced no 的从节点不会出现在 SENTINEL \
     REPLICAS 中，但仍然会被提升（Redis 6.2.6、7.2.11 和 8.6.2）。手动查看：SENTINEL REPLICAS NAME 中的 \
     slave-priority、flags 和 master-link-status。"
+  evidence:
+    "{shut_out:node} log": "{shut_out:node} 日志"
+    "slave_priority:0, first in frame {first_frame}": "slave_priority:0，首次在第 {first_frame} 帧"
   fix:
     - 在另一台主机上用一个空的服务器添加从节点。
     - 允许 Sentinel 提升这个从节点。
@@ -303,6 +335,8 @@ notices-late:
   explain: "down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。不要在故障期间调低该值：\
     断开时间超过该值十倍的从节点不会被提升，所以调低它可能让所有从节点都失去资格（Redis 7.2.11 和 8.6.2）。手动查看：\
     SENTINEL MASTER NAME。"
+  evidence:
+    "connect to {master:address}": "连接 {master:address}"
   fix:
     - 在主节点正常运行时，缩短每个 Sentinel 的超时时间。
   cases:
@@ -317,6 +351,8 @@ on-masters-machine:
   impact: 如果失去这台主机，剩下的 Sentinel 不够多数，就无法提升从节点。
   explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他主机\
     上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
+  evidence:
+    "{here} of {sentinels} on {machine}": "{sentinels} 个中有 {here} 个在 {machine} 上"
   fix:
     - 逐个把 Sentinel 迁移到其他主机。新的 Sentinel 必须在旧的移除之前运行，否则其余 Sentinel 可能达不到 quorum。
     - 然后在主节点正常运行时，让其余 Sentinel 忘记旧的 Sentinel。
@@ -333,6 +369,14 @@ peer-refused:
   explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 \
     sentinel-user）；没有设置时，则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查\
     看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 s_down。"
+  evidence:
+    "the credentials of {observer_nodes} are not accepted": "{observer_nodes} 的凭据未被接受"
+    "user {user} lacks {permissions}": "用户 {user} 缺少 {permissions}"
+    "user {user} lacks +ping": "用户 {user} 缺少 +ping"
+    "{command} was denied {count:plural(time)}": "{command} 被拒绝 {count:number} 次"
+    "each +sentinel is followed by +sdown after the same delay": "每次 +sentinel 之后，都隔同样的时间出现 +sdown"
+    "the user {user} has a password": "用户 {user} 设有密码"
+    "sentinel-pass, or else requirepass, is missing or different": "sentinel-pass（未设置时为 requirepass）缺失或不一致"
   fix:
     - 确认该 Sentinel 通告的地址正确，然后以 root 身份向其他 Sentinel 开放它的端口。
     - "在所有 Sentinel 的配置文件中使用相同的 requirepass。它在各 Sentinel 下次启动时生效，期间其余 Sentinel 必须仍能达到 quorum。\
@@ -432,6 +476,10 @@ reaches-nobody:
       gone: 它们全部宕机，或者换了地址
   explain: "Sentinel 只能通过它监视的服务器得知彼此和新的地址。如果所有服务器同时更换地址（例如容器重新启动），每个 \
     Sentinel 就只剩下旧地址。手动查看：SENTINEL MASTER、REPLICAS 和 SENTINELS NAME 全部显示 s_down。"
+  evidence:
+    "{node:node} SENTINEL REPLICAS and SENTINELS {name}": "{node:node} SENTINEL REPLICAS 和 SENTINELS {name}"
+    "all s_down": "全部 s_down"
+    "role:master, not monitored by any Sentinel": "role:master，没有任何 Sentinel 监控它"
   fix:
     - 测试从 Sentinel 到主节点的连接，并检查 Sentinel 所在主机的路由和防火墙。
     - 主节点 {free} 没有被任何 Sentinel 监控，它可能就是新地址。
@@ -450,6 +498,11 @@ replica-address-wrong:
       unreachable: 而没有 Sentinel 连上过这个地址
   explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。\
     在 NAT 之后或容器中，两者都可能无法访问。手动查看：主节点 INFO replication 中的 slave0 一行。"
+  evidence:
+    "{address}, s_down, has never responded": "{address}，s_down，从未应答"
+    "connect to {address}": "连接 {address}"
+    "{count} lines with {address}": "{count} 行含有 {address}"
+    "replica-announce-ip and replica-announce-port: {address}": "replica-announce-ip 和 replica-announce-port：{address}"
   fix:
     - 通过实际地址 REAL_ADDRESS 连接从节点，让它通告 Sentinel 能够访问的主机和端口（REPLICA_HOST 和 REPLICA_PORT）。
     - 让从节点重新连接，使主节点获知新地址，再让 Sentinel 忘记错误的地址。
@@ -490,6 +543,8 @@ sentinel-address-wrong:
   explain: "每个 Sentinel 每两秒在主节点上发布一条消息，其中有自己的地址，其他 Sentinel 由此得知它：这个地址来自 \
     sentinel announce-ip 和 sentinel announce-port，没有设置时则是主机的地址。在容器中，那是内部地址。手动查看：另一\
     个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
+  evidence:
+    "sentinel announce-ip and announce-port: {address}": "sentinel announce-ip 和 announce-port：{address}"
   fix:
     - 配置一个其他 Sentinel 能够访问到本 Sentinel 的地址。如果位于 NAT 之后，请使用外部的主机和端口，而不是这里显示的值。
     - 然后重启该 Sentinel。
@@ -505,6 +560,9 @@ sentinel-down:
   impact: 其他 Sentinel 仍把它计算在内，所以更容易失去故障转移所需的多数。
   explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL \
     SENTINELS NAME 显示 s_down。"
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "s_down, reported by {observers:plural(Sentinel)}": "s_down，由 {observers:number} 个 Sentinel 报告"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 启动该 Sentinel。
@@ -523,6 +581,11 @@ sentinel-id-shared:
   explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台主机，ID 也会一起复制。ID 相同的 \
     Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 \
     SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
+  evidence:
+    "SENTINEL MYID on each Sentinel": "各 Sentinel 上的 SENTINEL MYID"
+    "Sentinel hello messages": "Sentinel 的 hello 消息"
+    "{places} announce the ID {id}: first in frame {frame}": "{places} 都宣告 ID {id}：首次在第 {frame} 帧"
+    "used by {node} and {other}": "被 {node} 和 {other} 使用"
   fix:
     - "这些 Sentinel 中只能有一个保留该 ID。Sentinel 在没有 \"sentinel myid\" 行的情况下启动时会生成新的 ID，但在运行期间会把该行写回。\
       某个 Sentinel 停止期间，其余 Sentinel 可能达不到 quorum。"
@@ -547,6 +610,8 @@ sentinels-unaware:
   explain: "每个 Sentinel 每两秒在主节点及其从节点的 __sentinel__:hello 频道上发布一条消息，其中有自己的地址和主节点的\
     名称。如果某个 Sentinel 给主节点用了另一个名称，无权使用该频道，或者无法认证，其他 Sentinel 就不会认识它。手动查\
     看：两者的 SENTINEL SENTINELS NAME，以及主节点的 ACL LOG。"
+  evidence:
+    "without {other}": "没有 {other}"
   fix:
     - 让所有 Sentinel 用同一个名称监控主节点。请保留客户端正在使用的名称。
     - 检查主节点是否拒绝了 Sentinel 的密码，或拒绝它们访问 hello 频道。
@@ -568,6 +633,12 @@ server-out-of-reach:
   explain: "Sentinel 只根据自己的连接判断。它们的主机与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者\
     只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 \
     s_down，并且在 Sentinel 的主机上 redis-cli PING 失败。"
+  evidence:
+    "{server} s_down for {since_seconds:duration}": "{server} 处于 s_down 已有 {since_seconds:duration}"
+    "connect to {plain:address}": "连接 {plain:address}"
+    "responds to rcdoctor": "对 rcdoctor 有应答"
+    "connect to {server}": "连接 {server}"
+    "{node} SENTINEL MASTERS, REPLICAS and SENTINELS": "{node} SENTINEL MASTERS、REPLICAS 和 SENTINELS"
   fix:
     - 先把客户端从该服务器上迁走，并备份它的数据。Sentinel 一旦连上它，它最近的写入就会被丢弃。
     - 在每个 Sentinel 的配置文件中启用 tls-replication，并设置 tls-port、tls-cert-file、tls-key-file 和 tls-ca-cert-file。
@@ -591,6 +662,8 @@ tilt:
   explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或主机有问题，并在 30 秒内不采\
     取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，主机被暂停或过载，或者虚拟机被迁移。手动查看：INFO \
     sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
+  evidence:
+    "connect to {named}": "连接 {named}"
   fix:
     - 查看 Sentinel 进入 TILT 模式的频率，以及是否有主机名解析失败。偶发的一次会在 30 秒后结束，无需处理。
     - 如果反复进入 TILT 模式，请检查主机的 CPU 负载和时钟。
@@ -621,6 +694,8 @@ too-few-sentinels:
   message: 监视 {name} 的 Sentinel 有 {sentinels:number} 个；至少要有三个，才经得起一次故障
   impact: 如果失去一个 Sentinel（常常是与主节点的主机一起），就没有 Sentinel 能执行故障转移。
   explain: 执行故障转移的 Sentinel 需要超过半数的 Sentinel 投票。只有两个时，两个都不能缺。手动查看：SENTINEL CKQUORUM NAME。
+  evidence:
+    "starts a Sentinel": "启动一个 Sentinel"
   fix:
     - "在不同的主机上运行三个 Sentinel，都以名称 {name} 监控 {master:address}，quorum 设为 2。应用所在的主机也很适合运\
       行 Sentinel。"
@@ -684,6 +759,9 @@ watches-replica:
     容器），它知道的是历次故障转移之前的主节点。也可能是有人绕过 Sentinel 把主节点变成了从节点：某个脚本，或一再设置 \
     replicaof 的配置管理工具。如果只纠正一个 Sentinel，它会从经历过故障转移的 Sentinel 那里重新采用旧地址，因为后者\
     的配置纪元更高（Redis 7.2.11，Valkey 9.1.0）。手动查看：SENTINEL MASTER NAME 中的 role-reported。"
+  evidence:
+    "{told:node} log": "{told:node} 日志"
+    "{text}, {age_seconds:duration} ago": "{text}，{age_seconds:duration}前"
   fix:
     - 如果是脚本或配置管理工具把该服务器变成了从节点，请停止它。角色只应由 Sentinel 来改变。
     - "让 Sentinel 监控真正的主节点 {real_master}。请先在所有这些 Sentinel 上移除该主节点，否则剩下的 Sentinel 会再\

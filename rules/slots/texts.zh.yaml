@@ -5,6 +5,11 @@ data-unbalanced:
   explain: "哈希标签（花括号中的部分）相同的键落在同一个槽中。标签就是为此而设的，但如果大多数键都有同一个标签，大部\
     分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER \
     COUNTKEYSINSLOT 可以找到最重的。"
+  evidence:
+    "{keys} of {total} keys": "{total} 个键中的 {keys} 个"
+    "{slot_keys:number}, the largest slot": "{slot_keys:number}，最大的槽"
+    "{requests:plural(request)} for keys with a tag in slot {slot}, {percent}% of all":
+      "{requests:number} 个请求访问槽 {slot} 中带哈希标签的键，占总数的 {percent}%"
   fix:
     - 找出键最多的哈希标签，换成更细的标签，例如每个用户一个。
   cases:
@@ -23,6 +28,9 @@ keys-in-unowned-slot:
   explain: "中断的 reshard，或还有键时就用 SETSLOT NODE 交出的槽，会留下键。没有人会被重定向到它们。槽的主节点可能\
     有同名而更新的键。redis-cli --cluster check 认为没有问题，只有 --cluster-search-multiple-owners 会查找它们。手动查\
     看：对节点不拥有的槽执行 CLUSTER COUNTKEYSINSLOT。"
+  evidence:
+    "{keys} keys in {slots}": "{slots} 中有 {keys} 个键"
+    "owner of these slots": "这些槽的所有者"
   fix:
     - 把这些键迁移给槽的属主
     - 从这个槽开始，列出每个槽中的键。迁移或删除之前，先检查槽的所有者是否有更新的同名键。
@@ -35,6 +43,9 @@ migrate-big-key-stall:
   explain: "键是整体移动的：源节点打包，目标节点解包，期间两者都不做别的事。一个键有数百万个成员时需要几秒钟。\
     MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：\
     参与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
+  evidence:
+    "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago":
+      "{command}，{count} 次，最长 {longest_ms} 毫秒，最近一次在 {age_seconds:duration}前"
   fix:
     - 查找大键，拆分之后再继续 reshard。如果没有大键，请检查目标节点为什么响应缓慢。
     - "如果无法拆分，请在所有节点上调大节点超时，并为 reshard 工具设置不短于它的超时。完成后把节点超时恢复为 \
@@ -62,6 +73,8 @@ migration-failed:
   explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时\
     两端都放弃这次尝试，不会丢失数据；Redis 随后会重试。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执\
     行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
+  evidence:
+    "{reporter}, {age_seconds:duration} ago": "{reporter}，{age_seconds:duration}前"
   fix:
     - 把源节点的 masterauth 设为目标节点的密码 TARGET_PASSWORD。所有节点的 masterauth 和 masteruser 应当一致。
     - 把源节点升级到 Redis 8.4 或更高版本，或取消导入并改用逐键迁移的 reshard。问题与密码无关。
@@ -85,6 +98,8 @@ slot-already-busy:
   explain: "可能有人手动执行过 CLUSTER ADDSLOTS，之前创建集群的尝试中断了，或者节点启动时带着旧的 nodes.conf 或转\
     储：节点发现数据中有键，就会声称拥有它们的槽。redis-cli --cluster create 会拒绝这样的节点。手动查看：CLUSTER INFO \
     显示 cluster_known_nodes:1，而 cluster_slots_assigned 大于 0。"
+  evidence:
+    "cluster_known_nodes:1, {slots_owned} slots, {keys} keys": "cluster_known_nodes:1，{slots_owned} 个槽，{keys} 个键"
   fix:
     - 清除它以前遗留的槽
     - 如果该节点是丢失了 nodes.conf 的原主节点，请先提升其从节点，再改动该节点。
@@ -114,6 +129,10 @@ slot-half-open:
     redis-trib.rb 配合较新的 Ruby gem 会在第一个有键的槽上中止。手动查看：CLUSTER NODES 中节点自己那一行的末尾有 [\
     42->-ID] 或 [42-<-ID]。打开的槽只出现在这一行，所以要查询每个节点。在两个节点上执行 CLUSTER COUNTKEYSINSLOT 可以\
     看到键在哪里。"
+  evidence:
+    "{direction} {slot}, other side {peer_id}": "{direction} {slot}，对端 {peer_id}"
+    "no migration state for slot {slot}": "槽 {slot} 没有迁移状态"
+    "{keys_here} on {node}, {keys_there} on {peer}": "{node} 上 {keys_here} 个，{peer} 上 {keys_there} 个"
   fix:
     - 在只有属主持有该槽的键时清除迁移状态
     - 只有属主持有这个槽的键，可以直接清除迁移状态。
@@ -133,6 +152,9 @@ slot-move-unfinished:
   explain: "迁移一个槽的最后一步是 CLUSTER SETSLOT，带 NODE 和新所有者的 ID，先发给目标节点，再发给源节点。目标节点\
     以新的 epoch 接管该槽，其他节点由此得知。这里只有源节点收到了命令：它已放弃该槽，而没有节点声明拥有它。手动查看：目\
     标节点仍把该槽显示为 importing，源节点完全不再显示它。"
+  evidence:
+    "{slot} belongs to {node}": "{slot} 属于 {node}"
+    "{keys_here} on {node}, {keys_there} on {peer}": "{node} 上 {keys_here} 个，{peer} 上 {keys_there} 个"
   fix:
     - "让 {node} 拥有槽 {slot}"
 slot-migration-interrupted:
@@ -145,6 +167,10 @@ slot-migration-interrupted:
     键。手动查看：在源节点上执行两次 INFO commandstats，比较 cmdstat_migrate 的调用次数。工具遇到目标节点的第一个错\
     误就会停止。MIGRATE 需要有权执行 RESTORE 的用户的凭据，而 redis-trib.rb 不发送凭据。BUSYKEY 表示两个节点都有这个\
     键。较旧的目标节点读不了较新源节点的 RDB 格式。"
+  evidence:
+    "{keys_here} on {node}, {keys_there} on {peer}": "{node} 上 {keys_here} 个，{peer} 上 {keys_there} 个"
+    "MIGRATE returned an error: first in frame {first_frame}": "MIGRATE 返回错误：首次在第 {first_frame} 帧"
+    "RESTORE-ASKING returned -{code}": "RESTORE-ASKING 返回 -{code}"
   fix:
     - 完成迁移：先迁剩下的键，再迁槽本身
     - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
@@ -198,6 +224,14 @@ slot-multiple-owners:
   explain: "两个节点都在 CLUSTER NODES 自己的行中声称拥有这些槽。它们一旦能互相通信，配置纪元较低的一方就会让出。如\
     果一直这样，说明它们听不到对方（分区，或两个集群被连在一起），或者纪元相同。解决之前，先看键在哪里：除非只有另一\
     方有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
+  evidence:
+    "{node:node}, own line": "{node:node}，自身所在行"
+    "{slots}, config epoch {epoch}, {keys} keys": "{slots}，配置纪元 {epoch}，{keys} 个键"
+    "{other:node}, own line": "{other:node}，自身所在行"
+    "{slots}, config epoch {other_epoch}, {other_keys} keys": "{slots}，配置纪元 {other_epoch}，{other_keys} 个键"
+    "{node:node} and {other:node}": "{node:node} 与 {other:node}"
+    "both claimed {slots} for {seconds:duration} at least: frame {frame}":
+      "双方都声称拥有 {slots}，持续至少 {seconds:duration}：第 {frame} 帧"
   fix:
     - 裁定槽归谁：配置纪元高的一方，除非只有另一方持有键
     - 停止写入这些槽，并从这个槽开始对比两个节点上的键。失去槽的节点会删除自己在该槽中的键，请先备份。
@@ -216,6 +250,9 @@ slot-open-to-gone-node:
   impact: 已迁走的键访问不到，迁移会停在这个槽上。
   explain: "移动槽的过程中，另一个节点死亡或被移除了。redis-cli --cluster fix 拒绝处理它。怎么办取决于键在哪里：已\
     经移走的键在死亡的节点上。手动查看：节点自己在 CLUSTER NODES 中的行末，方括号中显示这个槽。"
+  evidence:
+    "{direction} {slot}, other side {peer_id} ({peer})": "{direction} {slot}，对端 {peer_id}（{peer}）"
+    "{keys_here} on {node}": "{node} 上 {keys_here} 个"
   fix:
     - 如果没有键被迁走，就关闭这个槽
     - 如果 {peer} 的数据还在，请启动它，然后重新扫描以完成迁移。
@@ -234,6 +271,11 @@ slot-owner-dropped:
     没有听到，因为节点只宣布它拥有什么，不宣布它放弃了什么。在有人处理之前，会一直这样。redis-cli --cluster check 只说\
     节点意见不一致，它的 fix 想把槽交给随机的节点。手动查看：在该节点的 myself 行中没有这些槽，在其他所有节点上它的行中\
     却有。"
+  evidence:
+    "CLUSTER NODES of {observers:plural(other node)}": "其他 {observers:number} 个节点的 CLUSTER NODES"
+    "{slots} belong to {node}": "{slots} 属于 {node}"
+    "{node:node} CLUSTER NODES, own line": "{node:node} CLUSTER NODES，自身所在行"
+    "without {slots}; it holds {keys} keys in these slots": "没有 {slots}；它在这些槽中存有 {keys} 个键"
   fix:
     - 让属主重新声称拥有它的槽
     - 让该节点重新认领这个槽。
@@ -245,6 +287,9 @@ slot-state-on-replica:
   impact: 如果这个从节点接管，该槽就是半开的。
   explain: "从 Valkey 8 起，槽的状态会被复制，所以 reshard 能经受故障转移。错过了结束消息的从节点会让槽保持打开。以\
     主节点为准。手动查看：比较 CLUSTER NODES 中各自行的末尾。"
+  evidence:
+    "{direction} {slot}, other side {peer_id}": "{direction} {slot}，对端 {peer_id}"
+    "no migration state for slot {slot}": "槽 {slot} 没有迁移状态"
   fix:
     - 在主节点上再次关闭该槽，这一变更会复制到从节点。
     - 如果该槽仍处于打开状态，请重启从节点。
@@ -258,6 +303,16 @@ slot-uncovered:
     的槽中的键，所以槽必须回到有键的节点，交给别的节点会使键看不见。在抓包中，所有存活主节点的总线消息里都没有这些槽（\
     主节点失效而无人接管时也是如此），或者客户端收到 “CLUSTERDOWN Hash slot not served”。手动查看：每个节点的 CLUSTER \
     INFO 中 cluster_slots_assigned 小于 16384；在每个主节点上执行 CLUSTER COUNTKEYSINSLOT 可以知道键在哪里。"
+  evidence:
+    "CLUSTER NODES of all nodes": "所有节点的 CLUSTER NODES"
+    "slots {slots:slots}: not assigned to any node": "槽 {slots:slots}：未分配给任何节点"
+    "most likely owner ({owner_reason})": "最可能的所有者（{owner_reason}）"
+    "the messages of {masters:plural(master)}": "{masters:number} 个主节点的消息"
+    "no node claims {slots}: frame {frame}": "没有节点声称拥有 {slots}：第 {frame} 帧"
+    "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}":
+      "-CLUSTERDOWN Hash slot not served：首次在第 {first_frame} 帧"
+    "{node:node} to {client}": "{node:node} 到 {client}"
+    "CLUSTER SLOTS or SHARDS: frame {frame}": "CLUSTER SLOTS 或 SHARDS：第 {frame} 帧"
   fix:
     - 把槽还给证据所指的节点
     - 如果某个已停止的主节点的 nodes.conf 中列有这些槽，请跳过其余步骤。如果本报告对该主节点有建议，请按建议操作，否则启动它。
@@ -304,6 +359,10 @@ slot-view-disagreement:
     gossip 之后，仍坚持另一个主节点，或认为没有主节点。多半是它为另一个主节点记录的纪元较高或相等，所以不承认真正的主节\
     点。提高主节点的纪元可以解决。redis-cli --cluster check 只说 “Nodes don't agree about configuration”。手动查看：比\
     较两个节点的 CLUSTER SLOTS。"
+  evidence:
+    "{slots} of {seen_owner}, epoch {seen_epoch}": "{slots} 属于 {seen_owner}，纪元 {seen_epoch}"
+    "{owner:node} CLUSTER NODES, own line": "{owner:node} CLUSTER NODES，自身所在行"
+    "{slots}, epoch {owner_epoch}": "{slots}，纪元 {owner_epoch}"
   fix:
     - 给属主一个新的配置纪元，并通知不承认它的节点
     - 为所有者生成新的配置纪元，使所有节点接受它的声明。
@@ -357,6 +416,9 @@ wrong-data-file:
   explain: "节点的槽记在 nodes.conf 中，键在旁边的 RDB 或 AOF 中。如果恢复或复制时把一个主节点的文件放进了另一个的目\
     录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它\
     上面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
+  evidence:
+    "{node:node} CLUSTER COUNTKEYSINSLOT or log": "{node:node} CLUSTER COUNTKEYSINSLOT 或日志"
+    "keys in {slots:plural(slot)} of other masters": "在其他主节点的 {slots:number} 个槽中有键"
   fix:
     - 停止所有写入。把受影响的主节点及其从节点的数据文件复制到另一个目录。以下命令显示这些文件的位置。
     - 在受影响的分片中禁用故障转移。否则，主节点停止期间，持有错误数据集的从节点会被提升，并覆盖恢复的数据。

@@ -6,6 +6,11 @@ cloned-node:
   explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制主机、镜像或数据目录时，\
     ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
     两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
+  evidence:
+    "CLUSTER MYID of both": "双方的 CLUSTER MYID"
+    "{text} ({times}x)": "{text}（{times} 次）"
+    "the cluster bus, {at}": "集群总线，{at}"
+    "messages of {id} from {node} and {clone} alternately: frame {frame}": "{id} 的消息交替来自 {node} 和 {clone}：第 {frame} 帧"
   fix:
     - 如果所有服务器都是空的，为每个服务器生成新的 ID
     - 确认确实有两个服务器使用此节点 ID：它们的 run_id 不同。两台主机使用同一 IP 地址时也会有类似现象。
@@ -29,6 +34,8 @@ cluster-not-formed:
     把 16384 个槽分给各主节点（CLUSTER ADDSLOTS），再指定从节点（CLUSTER REPLICATE），集群才算建成。redis-cli --cluster create 会完成这三步，\
     Redis 5 之前用的是 redis-trib.rb create。两者都要求输入 “yes”，否则不创建集群就退出。至少需要三个主节点，因为取代其中一个需要多数派。手动查看：CLUSTER NODES 只有一行，\
     标有 myself；CLUSTER INFO 显示 cluster_known_nodes:1 和 cluster_slots_assigned:0。"
+  evidence:
+    "CLUSTER INFO of {addresses}": "{addresses} 的 CLUSTER INFO"
   fix:
     - 用这些节点组成集群，至少 3 个主节点，并且所有节点上都没有键
     - 集群至少需要三个节点。请把 OTHER_NODES 换成其余所有节点的地址，查看创建集群的计划。
@@ -45,6 +52,13 @@ clusters-merged:
   explain: "只要从一个集群的节点对另一个集群的节点执行一次 CLUSTER MEET，或者某个地址被另一个集群的容器占用，就足以造成合并：gossip 会让所有节点互相认识。两侧声称拥有相同的槽，配置纪元较高的一方获胜；\
     失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；\
     但主节点与它自己的从节点上 ADDSLOTS 的计数能够说明（7.0 起）。给不同的集群设置不同的网络或端口可以防止这种情况，使用不同签发机构的 TLS 则最为可靠。"
+  evidence:
+    "ADDSLOTS ran on both a master and its replica in {doubled} of {shards} shards":
+      "{shards} 个分片中有 {doubled} 个的主节点及其从节点都执行过 ADDSLOTS"
+    "{contested} slots claimed twice, {ousted} masters with keys but no slots":
+      "{contested} 个槽被重复认领，{ousted} 个主节点有键却没有槽"
+    "{node:node} and {other:node}, {at}": "{node:node} 与 {other:node}，{at}"
+    "MEET and its reply: frame {frame}, tcp.stream eq {stream}": "MEET 及其回复：第 {frame} 帧，tcp.stream eq {stream}"
   fix:
     - 立即停止所有写入。首先备份每个节点的数据目录，因为 RDB 和 AOF 文件中可能还有丢失的键。
     - 列出所有成员，找出失去槽的那个集群的节点。
@@ -67,6 +81,13 @@ config-epoch-collision:
     同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，说明两者收不到对方的消息。6.0 \
     起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。相同的纪元来自 CLUSTER SET-CONFIG-EPOCH、在两\
     处执行的强行接管，或者被编辑过、从备份恢复的 nodes.conf。只要它们的槽不同，就不会丢失任何东西。"
+  evidence:
+    "CLUSTER NODES of {node}, own line": "{node} 的 CLUSTER NODES，自身所在行"
+    "config epoch {epoch}": "配置纪元 {epoch}"
+    "CLUSTER NODES of {other}, own line": "{other} 的 CLUSTER NODES，自身所在行"
+    "{node:node} and {other:node}": "{node:node} 与 {other:node}"
+    "both still report config epoch {epoch} when the capture ends: frame {frame}":
+      "抓包结束时双方仍报告配置纪元 {epoch}：第 {frame} 帧"
   fix:
     - "修复这两个主节点之间的集群总线连接，之后它们会自行解决冲突。如果两者声称拥有相同的槽，请先分别备份，因为其中\
       一方会丢失它的键。"
@@ -79,6 +100,8 @@ empty-master:
   impact: 它不提供任何键，没有投票权，也不保障任何分片。
   explain: "刚加入集群的节点是没有槽的主节点，直到分给它槽，或让它成为从节点。旧主节点的槽被全部迁走之后，也会变成这样。手动查看：在 CLUSTER NODES 中，它的那一行标有 master，\
     并以 “connected” 结尾。"
+  evidence:
+    "{node} is a master, no slots": "{node} 是主节点，没有槽"
   fix:
     - 让它发挥作用：哪个分片缺从节点，就让它作为从节点，否则分给它一部分槽
     - 让该节点成为从节点最少的 {neediest} 的从节点。如果打算给它分配槽或将它移除，请跳过此步。
@@ -91,6 +114,9 @@ empty-node-after-loss:
   explain: "其他节点靠 nodes.conf 中的 ID 识别节点，与地址无关。没有持久卷的容器或 Pod 重启后会有新的 ID 和新的地址，\
     而且没有数据。于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor \
     才能看到它。"
+  evidence:
+    "{gone}, {role}: no pong for {silent_seconds:duration}": "{gone}，{role}：已有 {silent_seconds:duration}没有 pong"
+    "started {uptime_seconds:duration} ago, cluster_known_nodes:1": "{uptime_seconds:duration}前启动，cluster_known_nodes:1"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 查找旧的 nodes.conf 和数据文件，例如在未挂载的卷上。服务器用这些文件启动后，就会恢复原来的身份和键。请保留这些文件的副本，因为如果在空服务器运行期间把它们放入其目录，它们会被覆盖。
@@ -102,6 +128,9 @@ endpoint-collision:
   impact: 访问其中一个的客户端会连到另一个，集群的其他节点也总会失去两者之一。
   explain: "每个节点都告诉其他节点可以通过哪个地址访问自己。这里有两个在线的节点，ID 不同，宣告的地址却相同。其他节点连接该地址，只找到其中一个 ID，于是删除另一个的地址；等另一个再次发言，又重新记下。\
     多半是 cluster-announce-port 或 cluster-announce-ip 随配置文件一起被复制了。手动查看：在该地址执行 CLUSTER MYID，只会得到其中一个 ID。"
+  evidence:
+    "CLUSTER SLOTS, where clients are sent for {node}": "CLUSTER SLOTS，客户端访问 {node} 时被指向的地址"
+    "CLUSTER SLOTS, where clients are sent for {other}": "CLUSTER SLOTS，客户端访问 {other} 时被指向的地址"
   fix:
     - 让实际在别处的那个节点宣告它真正使用的地址
     - 让该节点通告 rcdoctor 访问它时所用的地址。请先确认客户端和其他节点也能使用该地址。
@@ -113,6 +142,11 @@ fail-flag-stuck:
   explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，\
     标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。手动查看：另一个节点的 \
     CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
+  evidence:
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{fail_votes} of {observers} mark it as failed, for example {observer}":
+      "{observers} 个中有 {fail_votes} 个把它标记为故障，例如 {observer}"
+    "responds, and has a link to every node": "有应答，且与每个节点都有链路"
   fix:
     - 在仍这样标记它的每个节点上，忘掉它，再重新执行 MEET
     - 让 {observer} 忘记该节点，再重新与它握手。
@@ -125,6 +159,10 @@ failover-churn:
     可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，或者虚拟机被迁移。手动查看：\
     CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
     cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
+  evidence:
+    "CLUSTER INFO of its nodes": "其各节点的 CLUSTER INFO"
+    "auth-req_sent for {times} elections, cluster_current_epoch {epoch}":
+      "auth-req_sent 对应 {times} 次选举，cluster_current_epoch {epoch}"
   fix:
     - 在日志中查看每次故障转移之前哪个节点被标记为失效。
     - 在所有节点上把节点超时提高到默认值，避免短暂停顿引发故障转移。
@@ -168,6 +206,15 @@ failover-stuck:
       probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
       votes_denied: 其他主节点拒绝给该从节点投票
       unknown: ""
+  evidence:
+    "the responding nodes": "有应答的节点"
+    "{master} owns {slots} and is down": "{master} 持有 {slots}，且已宕机"
+    "simulated failover": "模拟的故障转移"
+    "FAIL: frame {frame}; {replicas:plural(replica)} still active afterwards":
+      "FAIL：第 {frame} 帧；此后仍有 {replicas:number} 个从节点在活动"
+    "a live replica, with no captured vote request": "存活的从节点，未抓到它的投票请求"
+    "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots seen":
+      "FAILOVER_AUTH_REQUEST：第 {first_frame} 帧；见到 {masters:number} 个持有槽的主节点"
   fix:
     - 提升它数据最新的从节点
     - 允许数据最新的从节点发起选举。尚未复制的写入会丢失。
@@ -217,6 +264,9 @@ ghost-node:
   explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，\
     于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。\
     "
+  evidence:
+    "CLUSTER NODES of {observers:plural(node)}": "{observers:number} 个节点的 CLUSTER NODES"
+    "current node ID at that address": "该地址上当前的节点 ID"
   fix:
     - 让所有节点在封禁期之内忘掉这个 ID
     - 在一分钟内让所有节点忘记旧的节点 ID。
@@ -233,6 +283,14 @@ handshake-stuck:
   explain: "CLUSTER MEET 或 gossip 中出现的陌生节点都会触发握手：用一个临时 ID 连接对方的总线端口，直到对方告知真实的 ID。这只需要不到一秒。如果没有应答，\
     握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，\
     或者一个被遗忘却还在运行的节点。CLUSTER MEET 在这一切发生之前就应答 OK。手动查看：CLUSTER NODES 中，这个地址带有 handshake 标志，而且每次的 ID 都不同。"
+  evidence:
+    "CLUSTER NODES of {observers:plural(node)}": "{observers:number} 个节点的 CLUSTER NODES"
+    "CLUSTER NODES of {address}": "{address} 的 CLUSTER NODES"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "CLUSTER MEET: frame {meet_frame}": "CLUSTER MEET：第 {meet_frame} 帧"
+    "{node:node} to {server:node}": "{node:node} 到 {server:node}"
+    "SYN {outcome}: first in frame {first_frame}, {count:plural(attempt)}":
+      "SYN {outcome}：首次在第 {first_frame} 帧，{count:number} 次尝试"
   fix:
     - 如果该节点应当加入，请确认它以集群模式运行。
     - 确认其他节点能访问它的集群总线端口。
@@ -264,6 +322,9 @@ isolated-node:
     how:
       never_met: 它还没有被加入，或者已被移除
       reset: 它们仍列有它，所以它被重置过（CLUSTER RESET）
+  evidence:
+    "cluster_known_nodes:1, no slots": "cluster_known_nodes:1，没有槽"
+    "CLUSTER NODES of {living}": "{living} 的 CLUSTER NODES"
   fix:
     - 让它加入集群；如果各分片都有从节点，就让它作为从节点
     - 把该节点作为从节点加入，除非它是备用节点或将用作主节点。如果命令卡住，请检查两个方向的集群总线端口。
@@ -276,6 +337,8 @@ loopback-in-multihost:
   explain: "127.0.0.1 表示“本机”，对每台主机来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群\
     时用 127.0.0.1 指定了某个节点，它宣告的、以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，\
     这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
+  evidence:
+    "lists both {node} and {other}": "同时列出 {node} 和 {other}"
   fix:
     - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
   cases:
@@ -303,6 +366,16 @@ machine-unreachable:
       unknown: ""
     bus:
       not_tried: 未尝试
+  evidence:
+    "{result}; its bus port: {bus}": "{result}；其总线端口：{bus}"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{votes} of {observers} cannot reach it, {seeing} still can": "{observers} 个中有 {votes} 个连不上它，{seeing} 个仍能连上"
+    "{client} to {node:node}, {at}": "{client} 到 {node:node}，{at}"
+    "no response: frame {first_frame}, tcp.stream eq {stream}": "没有应答：第 {first_frame} 帧，tcp.stream eq {stream}"
+    "{client} to {node:node}": "{client} 到 {node:node}"
+    "packets are not acknowledged: first in frame {first_frame}": "数据包未被确认：首次在第 {first_frame} 帧"
+    "connect to {node}": "连接 {node}"
+    "captured connection to {node}": "抓包中到 {node} 的连接"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 确认主机在运行，再检查沿途的路由和防火墙。恢复连通后，节点会自动重新加入。
@@ -352,6 +425,8 @@ master-and-replica-same-host:
   explain: "只有位于另一台主机上的从节点，\
     才能在主节点的主机失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，\
     或者发生过故障转移之后，就不一定了。手动查看：在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
+  evidence:
+    "{master} and its replicas: {machine}": "{master} 及其从节点：{machine}"
   fix:
     - 与另一个分片交换从节点
     - 在另一台主机上启动一个空节点，并把它作为从节点加入。NEW_NODE 是它的地址。
@@ -370,6 +445,11 @@ master-majority-lost:
     which: { few: "（{names}）", many: "" }
     nodes:
       unheard: 完全没有听到
+  evidence:
+    "CLUSTER NODES of the responding nodes": "有应答节点的 CLUSTER NODES"
+    "masters with slots that are down: {nodes}": "持有槽且已宕机的主节点：{nodes}"
+    "the cluster bus, {at}": "集群总线，{at}"
+    "no further messages: {nodes}, the first after frame {frame}": "不再发出消息：{nodes}，最早的在第 {frame} 帧之后"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动继续。
@@ -391,6 +471,8 @@ master-majority-on-one-host:
   explain: "取代失效的主节点，需要超过半数的带槽主节点投票。如果集中在一台主机上的主节点太多，剩下的不够多数，\
     那么一旦失去这台主机，别处有再多从节点也无济于事。这种情况会自然出现：主机因维护而重启时，\
     它上面的主节点会转移到其他主机。"
+  evidence:
+    "{here} of {owners} owners of slots: {machine}": "{owners} 个槽所有者中的 {here} 个：{machine}"
   fix:
     - 把主节点交给其他主机上的从节点
     - 在其他主机上添加从节点，使集群至少分布在三台主机上。然后查看分散主节点的计划。
@@ -402,6 +484,10 @@ member-not-in-cluster-mode:
     把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，也接受属于其他节点的槽的写入，而集\
     群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER \
     INFO，会应答 “ERR This instance has cluster support disabled”。"
+  evidence:
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it as failed":
+      "{role}，持有 {slot_count:number} 个槽；{observers} 个中有 {fail_votes} 个把它标记为故障"
   fix:
     - 确认这是同一台服务器，而不是占用了该地址的无关服务器。
     - 检查该服务器在单机模式下是否接受过写入。请备份这些键，因为重新加入集群时它们可能丢失。
@@ -426,6 +512,10 @@ membership-asymmetric:
     effect:
       slots_unserved: ；对它们来说，它的槽没有节点提供服务，例如误对它执行了 CLUSTER FORGET 之后
       none: ""
+  evidence:
+    "CLUSTER NODES of {observer}": "{observer} 的 CLUSTER NODES"
+    "no line with the ID {id}": "没有 ID 为 {id} 的行"
+    "CLUSTER NODES of {known_by:plural(other node)}": "其他 {known_by:number} 个节点的 CLUSTER NODES"
   fix:
     - 让不认识它的节点与它重新 MEET
     - 用最新的数据启动或替换已下线的节点
@@ -450,6 +540,9 @@ minority-side:
     why:
       new_addresses: 重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂
       partition: 它们可能仍在网络分区的另一侧运行
+  evidence:
+    "no response from {nodes}": "{nodes} 没有应答"
+    "fail or fail? for {nodes}": "{nodes} 被标记为 fail 或 fail?"
   fix:
     - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
     - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
@@ -471,6 +564,8 @@ no-replica-can-take-over:
     节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（\
     禁止故障转移）、no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。\
     cluster-replica-validity-factor 为 0 时，Redis 7.2.11、8.8.0 和 Valkey 9.1.0 连从未同步过的从节点也会提升。"
+  evidence:
+    "simulated failover": "模拟的故障转移"
   fix:
     - 查明从节点受阻的原因，并在停止主节点之前修复。
   cases:
@@ -491,6 +586,12 @@ node-comes-and-goes:
     how:
       restarts: 服务器在最近一次中断期间重启过
       stalls: 它的进程没有重启，所以是进程或它的网络停顿了几秒
+  evidence:
+    "{observer:node} CLUSTER LINKS or log": "{observer:node} CLUSTER LINKS 或日志"
+    "{node} was unreachable within the last {seconds:duration}, its uptime is {uptime_seconds:duration}":
+      "{node} 在最近 {seconds:duration}内曾不可达，它已运行 {uptime_seconds:duration}"
+    "recoveries from PFAIL or FAIL: {times} from frame {first_frame} to {last_frame}":
+      "从 PFAIL 或 FAIL 恢复：第 {first_frame} 至 {last_frame} 帧之间 {times} 次"
   fix:
     - 在日志中查找崩溃、重启和磁盘停顿。
     - 查找服务器中的慢命令和其他停顿。
@@ -517,6 +618,10 @@ node-down:
     owns:
       slots: ，且仍持有槽 {slots:slots}
       nothing: ""
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{fail_votes} of {observers} mark it as failed": "{observers} 个中有 {fail_votes} 个把它标记为故障"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - "从节点接管之前不要启动主节点，因为从节点会复制它加载的任何数据，哪怕是空数据集。如果超过 cluster-node-timeout \
@@ -572,6 +677,13 @@ node-identity-lost:
       alone: 以新的 ID 运行，不认识任何节点
       foreign: 带着另一个集群的 nodes.conf，不认识这里的任何节点
       displaced: 失去了位置：在它的地址上应答的是另一个 ID 的服务器
+  evidence:
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{old_id}, {role}, without an address; {slot_count:plural(slot)}": "{old_id}，{role}，没有地址；{slot_count:number} 个槽"
+    "the bus": "集群总线"
+    "{node}: {old_id}, {role}, then {new_id}, frame {frame}": "{node}：先是 {old_id}，{role}，之后是 {new_id}，第 {frame} 帧"
+    "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}":
+      "{node}：先是 {old_id}，持有槽 {slots}，之后是 {new_id}，没有槽，第 {frame} 帧"
   fix:
     - 在所有节点上忘掉旧 ID，让该节点加入集群，并成为原主节点的从节点
     - "该服务器可能属于另一个集群。修改其文件或重置它之前，请先确认。还要确认旧节点不是带着错误的 \
@@ -609,6 +721,9 @@ node-slow:
   impact: 它的所有客户端都这样等待{#cluster}；超过 cluster-node-timeout，其他节点会以为它已失败{/cluster}。
   explain: "它的主机立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或\
     耗时的命令一个接一个。手动查看：redis-cli --latency，以及在它的主机上 --intrinsic-latency。"
+  evidence:
+    "{node:node} INFO and other commands": "{node:node} INFO 及其他命令"
+    "responded after {ms} ms": "{ms} 毫秒后才应答"
   fix:
     - 排查慢命令、CPU 限制和 swap。
     - 查看哪些进程在占用主机的 CPU。
@@ -632,6 +747,12 @@ node-unresponsive:
     why:
       frozen_or_paused: 它已僵住，或者 CLIENT PAUSE 正在生效，或者代理没有转发请求
       frozen: 它已僵住
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "accepted, then no response to any command": "连接被接受，之后对任何命令都没有应答"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{fail_votes} of {observers} mark it as failed": "{observers} 个中有 {fail_votes} 个把它标记为故障"
+    "timed out, but its bus port is open": "超时，但其总线端口是开放的"
   fix:
     - 查看进程状态：T 表示已暂停，D 表示在等待磁盘或 swap。
     - 检查容器是否被暂停、达到了 CPU 或内存上限，或者在等待卷。
@@ -662,6 +783,8 @@ nodes-conf-corrupt:
     error: corrupted cluster config file” 并退出。完全空白的文件则不同：服务器会把它当作新节点的文件，并生成新的 ID。\
     所以，不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。只有当文件中残留的节点 ID 能确定所属集群，\
     且该集群中只有一个成员可能是此节点时，rcdoctor 才会重建该文件。"
+  evidence:
+    "{problems:plural(problem)} in total": "共 {problems:number} 个问题"
   fix:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
     - 备份损坏的文件。节点仍拥有槽时，不要删除或清空该文件。
@@ -712,6 +835,9 @@ nodes-conf-stale:
       master: 它写的是另一个主节点
       slots: 它的槽不同
       members: 它只记录了 {written_nodes:number} 个节点
+  evidence:
+    "slots {written_slots}": "槽 {written_slots}"
+    "{role}, slots {running_slots}, {known_nodes:plural(node)}": "{role}，槽 {running_slots}，{known_nodes:number} 个节点"
   fix:
     - 让 {node} 重新写这个文件
     - 让该节点重写此文件。
@@ -741,6 +867,8 @@ orphaned-master:
   explain: "失效的主节点只能由自己的从节点取代，其他分片的从节点不行。没有在线从节点的分片无人接替，其他分片有再多从节点也没有用。cluster-allow-replica-migration 为 yes（默认值）时，\
     集群会调来多余的从节点：如果另一个分片至少有两个正常的从节点，其中一个就会移过来。但这只适用于曾经有过从节点、后来失去的主节点，从未有过的不会得到。cluster_state 仍为 ok，\
     redis-cli --cluster check 的退出码为 0，所以没有别的警告。手动查看：在 CLUSTER NODES 中，没有任何带 slave 标志且不带 fail 的行写有这个主节点的 ID。"
+  evidence:
+    "{replicas:plural(replica)} of {master} known, none alive": "已知 {master} 有 {replicas:number} 个从节点，无一存活"
   fix:
     - 从有富余的分片移一个从节点过来
     - 恢复该主节点已宕机的从节点。它们会自动重新加入并同步。
@@ -753,6 +881,13 @@ replica-follows-dead-or-replica:
   explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或\
     网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：在 CLUSTER NODES 中，它那\
     一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
+  evidence:
+    "{node} replicates from {master}, {master_role}; responds: {master_answered}; its own master: {upstream}":
+      "{node} 从 {master} 复制，后者为 {master_role}；是否应答：{master_answered}；它自己的主节点：{upstream}"
+    "{node:node} CLUSTER NODES, own line": "{node:node} CLUSTER NODES，自身所在行"
+    "slave of {master_id}": "{master_id} 的从节点"
+    "CLUSTER NODES of all nodes": "所有节点的 CLUSTER NODES"
+    "no line for that ID": "没有该 ID 的行"
   fix:
     - 让它跟随拥有这些槽的主节点
     - 让该从节点直接跟随 {upstream}。全量同步可能会替换它的数据集。
@@ -776,6 +911,12 @@ replica-node-down:
       other_program: ；另一个程序在它的端口上应答
       removed: ；它的文件已不在它的主机上
       none: ""
+  evidence:
+    "connect to {node:address}": "连接 {node:address}"
+    "CLUSTER NODES of the other nodes": "其他节点的 CLUSTER NODES"
+    "{fail_votes} of {observers} mark it as failed": "{observers} 个中有 {fail_votes} 个把它标记为故障"
+    "its replicas and Sentinels": "其从节点和 Sentinel"
+    "{fail_votes} of {observers} can't reach it": "{observers} 个中有 {fail_votes} 个连不上它"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 使用包含其 nodes.conf 的目录启动服务器。它会作为从节点重新加入并自动同步。
@@ -812,6 +953,10 @@ shard-down:
       one_machine: "，因为它的主节点和从节点都在同一台主机上"
       idle_master: ，它没有从节点，而另一个节点却作为空的主节点闲置
       none: ""
+  evidence:
+    "the responding nodes": "有应答的节点"
+    "{master} owns {slots} and is down; replicas alive: 0 of {replicas}":
+      "{master} 持有 {slots}，且已宕机；{replicas} 个从节点中存活 0 个"
   fix:
     - 用最新的数据启动或替换已下线的节点
     - 使用原来的 nodes.conf 和数据文件启动主节点；如果它只是被暂停，请让它继续运行。
@@ -831,6 +976,9 @@ too-few-masters:
   impact: 现在还没有失败；主节点失效时，它的槽会一直下线到它回来。
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
     CLUSTER INFO 中的 cluster_size 为 1 或 2。"
+  evidence:
+    "{owners:plural(owner)} of slots, {replicas:plural(live replica)}":
+      "{owners:number} 个槽所有者，{replicas:number} 个存活的从节点"
   fix:
     - 添加空节点，直到集群至少有三个主节点。请把 NEW_NODE 换成新节点的地址。
 one-zone-decides:
@@ -843,6 +991,8 @@ one-zone-decides:
       none: ""
   explain: "故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一\
     个可用区。可用区取自配置项 availability-zone。"
+  evidence:
+    "availability_zone:{zone} on {here} of {masters} masters": "{masters} 个主节点中有 {here} 个为 availability_zone:{zone}"
   fix:
     - 为每个分片在 {zone} 之外添加一个从节点。
     - "每个可用区的主节点必须少于一半。这需要三个可用区中都有从节点，四个主节点则需要四个可用区。请先补齐从节点，再查\
@@ -866,6 +1016,8 @@ redis-and-valkey-mixed:
   words:
     who:
       unknown: 某个 Redis 节点
+  evidence:
+    "Valkey {valkey_version} has no valid host for {who}": "Valkey {valkey_version} 缺少有效的主机地址：{who}"
   fix:
     - 所有节点应统一使用 Redis 或 Valkey。如果其中一种节点拥有全部槽，另一种节点就可以离开集群，代价是失去它们上面的数据副本。
     - 如果两种节点都有槽，请用客户端把键复制到独立的集群，再把应用切换过去。RDB 格式不兼容时无法通过主从复制迁移。
@@ -876,5 +1028,7 @@ pods-not-spread:
   explain: |
     调度器倾向于分散 Pod，但不保证。只有 podAntiAffinity 或 topologySpreadConstraints 能告诉它这些 Pod 互为备份。
     手动查看：kubectl get pods -o wide。
+  evidence:
+    "neither podAntiAffinity nor topologySpreadConstraints": "既没有 podAntiAffinity，也没有 topologySpreadConstraints"
   fix:
     - 在 {place} 的 Pod 模板中添加 topologySpreadConstraints，并把 topologyKey 设为 kubernetes.io/hostname。

@@ -4,6 +4,9 @@ data-unreadable:
   impact: 升级后的服务器无法加载其 RDB 文件。在大多数这样的版本之间，从节点也无法同步，因此不能滚动升级。
   explain: "文件、全量同步和 MIGRATE 都使用 RDB 格式。服务器能读自己系列的所有旧版本，但读不了更新的版本。Redis 和 \
     Valkey 共用 11 及以前的版本（Redis 7.2、Valkey 8.1）；从 Redis 7.4 和 Valkey 9.0 起互不兼容。"
+  evidence:
+    "writes RDB version {rdb}": "写出 RDB 版本 {rdb}"
+    "reads RDB versions up to {target_rdb}": "最高能读取 RDB 版本 {target_rdb}"
   fix:
     - 另行部署运行 {target} 的服务器。用逐键读出再写入的工具迁移数据，或者让应用在一段时间内同时写两边。
     - 也可以让新服务器加载在 aof-use-rdb-preamble no 下重写过的 AOF 的副本（需设置 appendonly yes）。前提是
@@ -20,6 +23,8 @@ default-changed:
   impact: 规则中没有写明频道的用户执行 SUBSCRIBE 和 PUBLISH 会得到 NOPERM。
   explain: "6.2 及以前，没有频道规则的用户可以使用所有频道（acl-pubsub-default allchannels）。7.0 起默认值是 \
     resetchannels：没有任何频道。"
+  evidence:
+    "user {user} can access all channels": "用户 {user} 可以访问所有频道"
   fix:
     - 在每个节点启动新版本时，把这一行加入其配置文件，以保留原来的默认值。也可以在每个用户的 ACL 规则中写明允许的频道。
 known-bug:
