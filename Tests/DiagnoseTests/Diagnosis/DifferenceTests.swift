@@ -1,6 +1,7 @@
 import Diagnosis
 import Facts
 import SampleCluster
+import TestSupport
 import Testing
 
 @Suite struct DifferenceTests {

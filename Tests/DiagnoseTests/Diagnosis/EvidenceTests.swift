@@ -56,9 +56,11 @@ import Testing
             .text(source: "{source}", text: "NOAUTH Authentication required."),
             .text(source: "{node}", text: "{tries:plural(attempt)} failed"), .config(node: "node", name: "masterauth"),
         ]
-        var texts = RuleTexts()
-        texts.evidence = ["AUTH to {node}": "向 {node} 发送 AUTH", "{tries:plural(attempt)} failed": "{tries:number} 次失败"]
-        let outcomes = try RuleEngine(store: store).evaluate([rule.translated(by: texts, languageCode: "zh")])
+        rule.languageCode = "zh"
+        rule.evidenceTranslations = [
+            "AUTH to {node}": "向 {node} 发送 AUTH", "{tries:plural(attempt)} failed": "{tries:number} 次失败",
+        ]
+        let outcomes = try RuleEngine(store: store).evaluate([rule])
         let evidence = try #require(Diagnosis(outcomes: outcomes, store: store).findings.first).evidence
         #expect(evidence.map(\.source) == ["向 h:1 发送 AUTH", "h:1", "h:1 CONFIG GET masterauth"])
         #expect(evidence.map(\.text) == ["NOAUTH Authentication required.", "2 次失败", "masterauth <未设置>"])
