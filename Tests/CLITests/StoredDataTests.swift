@@ -40,6 +40,13 @@ import Testing
         #expect(run.errors.isEmpty)
     }
 
+    @Test("the manifest of a backup loses no value")
+    func manifest() throws {
+        let directory = try ProjectDirectory.url().appending(path: "fixtures/stored/3.0.0")
+        let stored = try Data(contentsOf: directory.appending(path: BackupManifest.name))
+        try expectValues(of: stored, inJSON: BackupManifest.read(in: directory.path).json())
+    }
+
     @Test("a journal loses no value", arguments: ["repair.journal", "set.journal", "files.journal"])
     func journal(name: String) throws {
         let entries = try Journal(path: StoredFiles.fixture(name)).entries()
@@ -142,13 +149,17 @@ import Testing
 
     /// Expects that a decoded value, when it is encoded again, has all keys and values of the stored JSON.
     private func expectValues(of stored: Data, in value: some Encodable) throws {
+        try expectValues(of: stored, inJSON: JSONEncoder().encode(value))
+    }
+
+    private func expectValues(of stored: Data, inJSON json: Data) throws {
         func leaves(_ json: Any, at path: String = "") -> [String] {
             if let object = json as? [String: Any] { return object.flatMap { leaves($1, at: "\(path).\($0)") } }
             // The order of an array that holds a set differs between runs.
             if let array = json as? [Any] { return array.flatMap { leaves($0, at: path + "[]") } }
             return ["\(path) = \(json)"]
         }
-        let encoded = leaves(try JSONSerialization.jsonObject(with: JSONEncoder().encode(value)))
+        let encoded = leaves(try JSONSerialization.jsonObject(with: json))
         #expect(Set(leaves(try JSONSerialization.jsonObject(with: stored))).subtracting(encoded) == [])
     }
 }

@@ -23,7 +23,8 @@ import Testing
     @Test(
         "no alternative removes a limit",
         arguments: [
-            ("maxmemory", "1000000", "0"), ("maxmemory-clients", "5%", "0%"), ("cluster-link-sendbuf-limit", "9", "0"),
+            ("maxmemory", "1000000", "0"), ("maxmemory-clients", "5%", "0%"),
+            ("cluster-link-sendbuf-limit", "9000000", "0"),
             ("client-output-buffer-limit", "pubsub 9000000 9000000 60", "pubsub 0 0 0"),
         ]
     )

@@ -149,8 +149,9 @@ commands-refused:
       "errorstat_{error}:count={count}，其中 {now:number} 次发生在 {window_ms:number} 毫秒内"
     "command that fails most often: {command}": "失败最多的命令：{command}"
     "{client} to {node:node}": "{client} 到 {node:node}"
-    "{command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}; {count} of {calls:plural(call)}":
-      "{command} 返回 -{reason}：首次在第 {first_frame} 帧，tcp.stream eq {stream}；{calls:number} 次调用中有 {count} 次"
+    ? "{command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}; \
+      {count} of {calls:plural(call)}"
+    : "{command} 返回 -{reason}：首次在第 {first_frame} 帧，tcp.stream eq {stream}；{calls:number} 次调用中有 {count} 次"
     "{command} returned -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}":
       "{command} 返回 -WRONGTYPE：首次在第 {first_frame} 帧，tcp.stream eq {stream}"
     "{commands}: unknown, first in frame {first_frame}": "{commands}：未知命令，首次在第 {first_frame} 帧"

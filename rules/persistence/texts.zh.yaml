@@ -133,7 +133,8 @@ data-lost:
       "{keys:number} 个键；根据其他主节点推算，应有约 {expected:number} 个"
     "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}":
       "{uptime_seconds:duration}前启动，FLUSHALL 和 FLUSHDB：{flushes:number} 次调用"
-    "{keys:plural(key)}, rdb_changes_since_last_save:{changes}": "{keys:number} 个键，rdb_changes_since_last_save:{changes}"
+    "{keys:plural(key)}, rdb_changes_since_last_save:{changes}":
+      "{keys:number} 个键，rdb_changes_since_last_save:{changes}"
     "{node:node} to {replica:node}": "{node:node} 到 {replica:node}"
     "+FULLRESYNC with an empty file: frame {frame}": "+FULLRESYNC 传输的是空文件：第 {frame} 帧"
     "full sync with a different replication ID, keys loaded: 0": "全量同步，复制 ID 不同，keys loaded: 0"

@@ -132,8 +132,8 @@ link-flapping:
     和 sync_full，以及两边的日志。"
   evidence:
     "{master:node} to {replica:node}": "{master:node} 到 {replica:node}"
-    ? "+CONTINUE {count:plural(time)}, offset advanced by {moved:bytes}, {by_master} links closed by the master: frames \
-      {first_frame} to {last_frame}"
+    ? "+CONTINUE {count:plural(time)}, offset advanced by {moved:bytes}, {by_master} links closed by the master: \
+      frames {first_frame} to {last_frame}"
     : "+CONTINUE {count:number} 次，偏移量前进 {moved:bytes}，{by_master} 条链路由主节点关闭：第 {first_frame} 至 {last_frame} \
       帧"
   fix:
@@ -471,8 +471,9 @@ replica-lagging:
     "{replica:node} to {master:node}": "{replica:node} 到 {master:node}"
     "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}":
       "{seconds:duration}内 REPLCONF ACK {acks:number} 次：tcp.stream eq {stream}，最后一个数据包在第 {frame} 帧"
-    "REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last ACK, {most:bytes} at most, tcp.stream eq {stream}":
-      "REPLCONF ACK {acks:number} 次：最后一次 ACK 时落后 {bytes:bytes}，最多落后 {most:bytes}，tcp.stream eq {stream}"
+    ? "REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last ACK, {most:bytes} at most, \
+      tcp.stream eq {stream}"
+    : "REPLCONF ACK {acks:number} 次：最后一次 ACK 时落后 {bytes:bytes}，最多落后 {most:bytes}，tcp.stream eq {stream}"
   fix:
     - 查明从节点变慢的原因。
     - 如果从节点并不繁忙，请检查它与主节点之间的网络是否丢包或带宽不足。

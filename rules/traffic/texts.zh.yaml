@@ -450,8 +450,8 @@ replica-buffer-full:
     从节点再次请求，下一次同步以同样的方式结束。"
   evidence:
     "{master:node} to {replica:node}": "{master:node} 到 {replica:node}"
-    ? "+FULLRESYNC, then closed by the master: {count:plural(time)}, frames {first_frame} to {last_frame}; {written:bytes} to \
-      {most:bytes} written each time"
+    ? "+FULLRESYNC, then closed by the master: {count:plural(time)}, frames {first_frame} to {last_frame}; \
+      {written:bytes} to {most:bytes} written each time"
     : "+FULLRESYNC 之后被主节点关闭：{count:number} 次，第 {first_frame} 至 {last_frame} 帧；每次写入 {written:bytes} 至 \
       {most:bytes}"
   fix:

@@ -109,7 +109,8 @@ import Testing
         let views = try #require(picture.views)
         #expect(views.subjects == ["h3:2"] && views.lines.map(\.cells) == [[.fail]], "equal views share one row")
         let page = try page(store)
-        #expect(page.contains("!link down") && page.contains("7: no owner"))
+        #expect(page.contains("failed\"><bdi>link down<"))
+        #expect(page.contains("7: no owner"))
         #expect(page.contains("16383 of 16384 slots have one live owner"))
     }
 

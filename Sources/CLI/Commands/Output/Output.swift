@@ -33,8 +33,8 @@ enum Output {
     static func result(_ text: String) {
         var text = TerminalText.guarded(text)
         // Programs that read the output expect each command on one line.
-        if isatty(streams.result) == 1 {
-            text = CommandFolding.applied(to: text, width: TerminalStyle.columns(of: streams.result))
+        if let width = TerminalStyle.columns(of: streams.result) {
+            text = CommandFolding.applied(to: text, width: width)
         }
         result(Data(text.utf8))
     }

@@ -33,19 +33,19 @@ package struct TerminalStyle: Sendable {
             [environment["LC_ALL"], environment["LC_CTYPE"], environment["LANG"]]
             .compactMap { $0 }.first { !$0.isEmpty } ?? ""
         let isUTF8 = locale.uppercased().replacing("-", with: "").hasSuffix("UTF8")
+        let columns = columns(of: descriptor) ?? environment["COLUMNS"].flatMap { Int($0) } ?? 80
         return TerminalStyle(
             color: !refused && (forced || isTerminal),
             unicode: isUTF8,
-            width: min(columns(of: descriptor, environment: environment), 120),
+            width: min(max(columns, 40), 120),
             language: Language.detect(environment)
         )
     }
 
-    /// The width of the terminal, or else the value of COLUMNS; at least 40.
-    package static func columns(of descriptor: Int32, environment: [String: String] = Environment.variables) -> Int {
+    /// The width of a terminal; nil for any other descriptor, and for a terminal that does not report it.
+    package static func columns(of descriptor: Int32) -> Int? {
         var window = winsize()
-        let isKnown = ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0 && window.ws_col > 0
-        return max(40, isKnown ? Int(window.ws_col) : environment["COLUMNS"].flatMap { Int($0) } ?? 80)
+        return ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0 && window.ws_col > 0 ? Int(window.ws_col) : nil
     }
 
     package func localized(_ message: Message) -> String { language.localized(message) }
