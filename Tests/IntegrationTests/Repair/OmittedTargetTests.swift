@@ -31,9 +31,15 @@ extension RealClusters {
                     #expect(run.exit == 64, "\(command)")
                     #expect(run.errors.contains("more than one cluster"), "\(command)")
                 }
-                #expect(try await group.doctor("fix", "--undo", group[1].name).errors.contains(".journal"))
                 #expect(try await group.doctor("fix").exit == 0)
                 #expect(try await group.apply().exit == 0)
+
+                try #require(
+                    try await group.doctor("set", group[0].name, "timeout", "600", "--apply", "--yes").exit == 0
+                )
+                let undo = try await group.doctor("fix", group[1].name, "--undo", "--yes")
+                #expect(undo.exit == 0, "\(undo.text)")
+                #expect(try group.settings("timeout") == ["0", "0"])
             }
         }
 

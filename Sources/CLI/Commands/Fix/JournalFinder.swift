@@ -22,31 +22,46 @@ struct JournalFinder {
     }
 
     /// Returns the journal at `path`, or else the newest unfinished one of the named or the last repaired cluster.
-    func journalToResume(_ path: String?) throws -> Journal {
-        guard path == nil else { return try journal(path) }
+    func journalToResume(_ argument: String?) throws -> Journal {
         let history = RepairHistory()
-        if let seeds = cluster.entry?.seeds, !seeds.isEmpty {
-            let members = (seeds + ScanStore.neighbours(of: seeds)).map(\.description)
-            if let own = history.latestResumable(among: members) { return own }
-        }
+        let named = try address(in: argument).map { [$0] } ?? (argument == nil ? cluster.entry?.seeds : nil) ?? []
+        if let own = history.latestResumable(among: Self.members(near: named)) { return own }
+        guard argument == nil else { return try journal(argument) }
         return try history.latestResumable.map(assume) ?? journal(nil)
     }
 
-    /// Returns the journal at `path`, or else that of the last request.
-    func journal(_ path: String?) throws -> Journal {
-        if let path, !path.contains("/"), path.contains(":"), !FileManager.default.fileExists(atPath: path) {
-            guard let journal = RepairHistory().latest(of: try Target(path).endpoint.description) else {
-                throw CommandError(
-                    .unreadableInput,
-                    localized: "no recent change had the target \(path). Specify the journal that the change printed."
-                )
-            }
-            // A later change of the same cluster may have had another target, so the operator has to choose.
+    private func address(in argument: String?) throws -> Endpoint? {
+        guard let argument, !argument.contains("/"), argument.contains(":") else { return nil }
+        return FileManager.default.fileExists(atPath: argument) ? nil : try Target(argument).endpoint
+    }
+
+    private static func members(near seeds: [Endpoint]) -> [String] {
+        seeds.isEmpty ? [] : (seeds + ScanStore.neighbours(of: seeds)).map(\.description)
+    }
+
+    /// Returns the journal of the last request if that went to the cluster of the address; throws for any other.
+    private func lastJournal(of address: Endpoint) throws -> Journal {
+        let history = RepairHistory()
+        let last = history.lastRequest?.journal.map(Journal.init(path:))
+        if let last, last.cluster?.targets.contains(where: Self.members(near: [address]).contains) == true {
+            return last
+        }
+        guard let journal = history.latest(of: address.description) else {
             throw CommandError(
-                .usage,
-                localized: "specify a journal instead of \(path). The last one with this target is \(journal.path)"
+                .unreadableInput,
+                localized: "no recent change had the target \(address). Specify the journal that the change printed."
             )
         }
+        // A later change of the same cluster may have had another target, so the operator has to choose.
+        throw CommandError(
+            .usage,
+            localized: "specify a journal instead of \(address). The last one with this target is \(journal.path)"
+        )
+    }
+
+    /// Returns the journal at `path`, or else that of the last request; an address stands for its cluster.
+    func journal(_ path: String?) throws -> Journal {
+        if let address = try address(in: path) { return try lastJournal(of: address) }
         if let path { return Journal(path: path) }
         let history = RepairHistory()
         guard let last = history.lastRequest else {

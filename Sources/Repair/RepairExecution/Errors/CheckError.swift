@@ -19,6 +19,7 @@ extension CheckError: CustomStringConvertible {
             "the step ran, but rcdoctor was interrupted before confirming that \(condition)"
         case .timedOut(let condition, let timeout):
             "the step ran, but rcdoctor could not confirm within \(timeout.components.seconds) s that \(condition)"
+                + (condition.isAboutSetting ? ". The server may have limited or rounded the value" : "")
         case .nodeExited(let node):
             "the step ran, but \(node) refuses connections now, so its process has probably exited"
         case .effectReverted(let condition, let period):
@@ -29,4 +30,8 @@ extension CheckError: CustomStringConvertible {
             "the step made the state of the cluster worse: \(regressions.summary)"
         }
     }
+}
+
+extension Condition {
+    fileprivate var isAboutSetting: Bool { if case .config = kind { true } else { false } }
 }

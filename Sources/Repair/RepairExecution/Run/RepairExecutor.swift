@@ -247,7 +247,7 @@ package struct RepairExecutor: Sendable {
         return .rolledBack(.harm(regressions), try await rollBack(step, number: number))
     }
 
-    /// Reverts a stalled failover, a MEET that produced no link, or a masterauth that does not work.
+    /// Reverts a stalled failover, a MEET that produced no link, a masterauth that does not work, or an altered value.
     ///
     /// - Returns: the error to report, which includes the result of any undo; nil if a failover has succeeded after all.
     private func handle(_ failedCheck: CheckError, of step: RepairStep, number: Int) async throws -> RepairError? {
@@ -258,7 +258,7 @@ package struct RepairExecutor: Sendable {
         }
         // A sync that has started proves that the password works, however long the sync takes.
         let isSyncing = await verifier.isReceivingSync(step.node)
-        let passwordWorks = isSyncing && !step.isMeet
+        let passwordWorks = isSyncing && step.setting == "masterauth"
         let needsRollback = step.isUndoneIfCheckFails && !passwordWorks
         guard needsRollback, step.undo != nil, !Task.isCancelled else { return .check(failedCheck) }
         return .rolledBack(failedCheck, try await rollBack(step, number: number))

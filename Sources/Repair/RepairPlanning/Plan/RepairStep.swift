@@ -106,8 +106,11 @@ package struct RepairStep: Sendable, Hashable {
 
     /// Whether the step is undone if its checks fail.
     ///
-    /// An unreachable address from MEET would keep spreading by gossip, and a wrong masterauth breaks replication.
-    package var isUndoneIfCheckFails: Bool { isMeet || setting == "masterauth" }
+    /// An unreachable address from MEET would keep spreading by gossip, and a wrong masterauth breaks replication. A
+    /// value that a server has altered is not what the operator has asked for, and would differ from the other servers.
+    package var isUndoneIfCheckFails: Bool {
+        isMeet || setting == "masterauth" || origin == .request(.set) && setting != nil && setting != "appendonly"
+    }
 
     /// The name of the setting that the step changes.
     package var setting: String? { if case .set(let name, _) = action { name } else { nil } }

@@ -18,7 +18,7 @@ enum UndoObstacle: Refusal {
             language.localized(
                 """
                 The setting has been changed since the step ran on \(step.node). To restore the original value \
-                anyway, run \(step.command.shown)
+                anyway, run \(step.command.shown) there.
                 """
             )
         }

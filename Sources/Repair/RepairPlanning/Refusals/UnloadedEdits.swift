@@ -22,7 +22,12 @@ package struct UnloadedEdits: Refusal, Equatable {
         guard !unsaved.isEmpty else { return reason }
         let entries = unsaved.map(\.description).joined(separator: ", ")
         return reason
-            + language.localized(" Edit the file manually so that these entries match the running server: \(entries).")
+            + language.localized(
+                """
+                 Apply or remove those edits and repeat the command, or edit the file manually so that these entries \
+                match the running server: \(entries).
+                """
+            )
     }
 }
 

@@ -60,6 +60,8 @@ extension SettingChange {
             return language.localized("a power failure will lose more of the recent writes")
         case "stop-writes-on-bgsave-error" where new == "no":
             return language.localized("writes will be accepted even if they can't be saved")
+        case "auto-aof-rewrite-min-size" where number < 1 << 20:
+            return language.localized("a small AOF will be rewritten very often")
         case "auto-aof-rewrite-percentage" where number == 0:
             return language.localized("the AOF will grow until you rewrite it")
         default: return nil
@@ -99,6 +101,8 @@ extension SettingChange {
             language.localized("a full sync that fails will leave the replica empty")
         case "repl-diskless-load" where new == "swapdb":
             language.localized("during a full sync, a replica will need memory for two datasets")
+        case "repl-diskless-sync-delay" where number > 60:
+            language.localized("a replica that needs a full sync will first wait \(number) seconds")
         case "shutdown-timeout" where mayLower:
             language.localized("a master that stops will wait less for its replicas to catch up")
         default: nil
