@@ -110,13 +110,14 @@ extension RealClusters {
                     let scan = try await cluster.scan(from: [name])
                     reports.insert(scan.report.findings.map { "\($0.rule) \($0.message)" }.sorted())
                     let plan = try await cluster.doctor("fix", name)
-                    let changes = plan.output.split(separator: "\n").filter { !$0.contains("undo") }
-                    #expect(!changes.contains { $0.contains(/SET\s+maxmemory\s+0\b/) }, "\(plan.text)")
-                    let lines = plan.output.split(separator: "\n").dropFirst().filter { !$0.contains("rcdoctor fix ") }
-                    plans.insert(lines.joined(separator: "\n"))
+                    let lines = plan.output.split(separator: "\n").map(String.init)
+                    let changes = lines.filter { !$0.contains("undo") }.map { $0.replacing(/\s+/, with: " ") + " " }
+                    #expect(changes.contains { $0.contains("SETSLOT 100 STABLE ") }, "\(plan.text)")
+                    #expect(!changes.contains { $0.contains("SET maxmemory 0 ") }, "\(plan.text)")
+                    plans.insert(lines.dropFirst().filter { !$0.contains("rcdoctor fix ") }.joined(separator: "\n"))
                 }
                 #expect(reports.count == 1, "\(reports)")
-                #expect(plans.count == 1 && plans.first?.contains("STABLE") == true, "\(plans)")
+                #expect(plans.count == 1 && plans != [""], "\(plans)")
                 let both = try await cluster.doctor("fix", cluster.directory.path, cluster.names[0])
                 #expect(both.exit == 64 && both.errors.contains("Run it once for"), "\(both.text)")
             }
