@@ -11,17 +11,14 @@ extension RealClusters {
             let repair = try #require(commands.firstIndex { $0.text == "rcdoctor fix" })
             let outage = try #require(commands.firstIndex { $0.text.hasPrefix("kill ") })
             let quotes = try ["README.md", "README.zh-CN.md"].flatMap(shell.commands(of:))
-            #expect(quotes.count == 4)
+            #expect(quotes.count == 2)
 
             for command in commands[..<repair] { try await shell.run(command) }
-            for quote in quotes where quote.text.hasPrefix("rcdoctor scan") {
+            for quote in quotes {
                 let output = try await shell.run(quote)
                 #expect(output.count(where: \.isNewline) <= 24, "must fit one screen: \(output)")
             }
             for command in commands[repair..<outage] { try await shell.run(command) }
-            let capture = #"gzip -dc "$PROJECT/fixtures/captures/traffic/key-deleted.pcap.gz" > sessions.pcap"#
-            try await shell.run(DocumentedCommand(text: capture))
-            for quote in quotes where !quote.text.hasPrefix("rcdoctor scan") { try await shell.run(quote) }
             try await restartReplica(in: &shell)
             for command in commands[outage...] { try await shell.run(command) }
         }
