@@ -17,9 +17,9 @@ struct SetCommand: MaintenanceCommand {
             back, and rewrites the config files. All nodes must be running. To go back, use
             rcdoctor fix --undo. To see the current values, use rcdoctor get.
 
-            Any setting that can change at run time is accepted, except for passwords, ports,
-            addresses, TLS and the location of data files. A setting whose effects rcdoctor
-            does not know counts as disruptive.
+            Any setting that can change at run time is accepted, except for passwords,
+            ports, addresses, TLS and the location of data files. A setting whose effects
+            rcdoctor does not know counts as disruptive.
 
             \(exitStatusHelp)
             """
