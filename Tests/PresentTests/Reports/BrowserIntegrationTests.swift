@@ -52,7 +52,7 @@ struct BrowserIntegrationTests {
         let result = try await inspect(report, appearance: appearance, checks: Self.checks)
         #expect(result.console == [], "\(appearance)")
         #expect(result.findings == [], "\(appearance)")
-        #expect(result.title.hasPrefix("rcdoctor: \(appearance == .dark ? "有严重问题" : "critical")"))
+        #expect(result.title.hasSuffix(": \(appearance == .dark ? "有严重问题" : "critical") · rcdoctor"))
     }
 
     @Test("nothing is red in a healthy cluster, whatever the number of its shards")
