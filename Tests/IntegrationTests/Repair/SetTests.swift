@@ -216,6 +216,94 @@ extension RealClusters {
             }
         }
 
+        @Test("a value that loses writes at a later stop needs consent, also in an undo")
+        func lossAtStop() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { _ in
+                ["appendonly no", "save \"\""]
+            } body: { group in
+                try await group.applySetting("shutdown-on-sigterm", to: "save")
+                let undo = try await group.run("fix", "--undo", "--yes", expecting: 3)
+                #expect(undo.text.contains("--allow destructive"), "\(undo.text)")
+                for (name, value, reason) in [
+                    ("shutdown-on-sigterm", "default", "since the last RDB save"),
+                    ("shutdown-on-sigterm", "save force", "can't save its data"),
+                    ("shutdown-on-sigint", "now", "not wait for its replicas"),
+                    ("shutdown-timeout", "0", "not wait for its replicas"),
+                ] {
+                    try await group.expectRefusal(of: name, to: value, saying: reason)
+                }
+                try await group.applySetting("shutdown-timeout", to: "5")
+            }
+        }
+
+        @Test("no setting makes a server overwrite an RDB file that it has not loaded")
+        func unloadedRDB() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { _ in
+                ["appendonly no", "save \"\""]
+            } body: { group in
+                try await TestServer.with { other in
+                    try other.writeKeys(count: 3, prefix: "key:")
+                    try other.execute("SAVE")
+                    try FileManager.default.copyItem(
+                        atPath: other.directory.file("dump.rdb"),
+                        toPath: group[0].directory.file("dump.rdb")
+                    )
+                }
+                for (name, value) in [("save", "60 1"), ("shutdown-on-sigint", "save"), ("repl-diskless-sync", "no")] {
+                    try await group.expectRefusal(of: name, to: value, saying: "would overwrite its RDB file")
+                }
+            }
+        }
+
+        @Test("an encoding that needs more memory requires consent if the server evicts keys")
+        func largerEncoding() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { _ in
+                ["maxmemory 100mb", "maxmemory-policy allkeys-lru", "list-compress-depth 1"]
+            } body: { group in
+                try group[0].writeKeys(count: 10, prefix: "key:")
+                let larger = [
+                    "hash-max-ziplist-entries": "64", "set-max-intset-entries": "0", "list-max-listpack-size": "1",
+                    "list-compress-depth": "0",
+                ]
+                for (name, value) in larger {
+                    try await group.expectRefusal(of: name, to: value, saying: "would then evict keys")
+                }
+                try await group.applySetting("zset-max-listpack-entries", to: "256")
+                try await group.applySetting("maxmemory-policy", to: "noeviction")
+                let warned = try await group.applySetting("set-max-intset-entries", to: "0")
+                #expect(warned.output.contains(/intset-entries 0\s+disruptive/), "\(warned.text)")
+            }
+        }
+
+        @Test(
+            "before 7.0, a lower limit for clients needs consent, because it applies to the AOF and to replication",
+            .requires(.server(.redis62))
+        )
+        func replayLimits() async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis62.path]) { _ in
+                ["appendonly yes"]
+            } body: { group in
+                for name in ["proto-max-bulk-len", "client-query-buffer-limit"] {
+                    try await group.expectRefusal(of: name, to: "1mb", saying: "Before Redis 7.0")
+                }
+            }
+        }
+
+        @Test(
+            "an import does not end while the data exceeds maxmemory",
+            .requires(.server(.valkey91))
+        )
+        func endOfImport() async throws {
+            try await TestCluster.withDaemons(nodes: 1, executables: [ServerExecutable.valkey91.path]) { _ in
+                ["import-mode yes", "maxmemory-policy allkeys-lru"]
+            } body: { group in
+                try group[0].writeKeys(count: 100, prefix: "key:", size: 100_000)
+                try group.set("maxmemory", to: "5mb")
+                try await group.expectRefusal(of: "import-mode", to: "no", saying: "would evict")
+                #expect(try group[0].keyCount() == 100)
+            }
+        }
+
         @Test("a harmful value, an unusable config file or a stopped member changes no server")
         func refusals() async throws {
             try await TestCluster.withDaemons(nodes: 2) { _ in

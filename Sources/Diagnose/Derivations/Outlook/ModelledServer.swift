@@ -90,10 +90,7 @@ struct ModelledServer: Sendable {
     var writesAOF: Bool { self["appendonly"].map { $0 == "yes" } ?? (status.info?["aof_enabled"] == "1") }
 
     /// Whether the server writes an RDB file when a service manager stops it.
-    var savesAtShutdown: Bool {
-        let options = (self["shutdown-on-sigterm"] ?? "").split(separator: " ")
-        return options.contains("save") || self["save"] != "" && !options.contains("nosave")
-    }
+    var savesAtShutdown: Bool { ShutdownBehavior { self[$0] }.savesRDB }
 
     /// Whether the keys look like a cache: the server may evict any key, or most of them expire.
     ///

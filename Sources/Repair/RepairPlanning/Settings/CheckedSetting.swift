@@ -4,6 +4,7 @@ import ClusterModel
 enum CheckedSetting: String {
     case maxmemory
     case evictionPolicy = "maxmemory-policy"
+    case importMode = "import-mode"
     case appendonly
     case save
     case backlogSize = "repl-backlog-size"

@@ -2,37 +2,6 @@ import ClusterModel
 import Localization
 
 extension SettingChange {
-    /// Whether the server may begin to write an AOF or an RDB file, which replaces any file of that name.
-    var startsPersistence: Bool {
-        if setting == .appendonly { return isNeeded && new == "yes" }
-        return setting == .save && !new.isEmpty && old?.isEmpty != false
-    }
-
-    /// Whether a restart after the change may start the server empty, or with data of any age.
-    ///
-    /// A server hides its command line, so `--appendonly yes` there can't be ruled out.
-    var endsPersistence: Bool { disablesAllPersistence || disablesAOF }
-
-    private var writesAOF: Bool { server?.value(of: "appendonly").map { $0 == "yes" } ?? (figure("aof_enabled") == 1) }
-
-    private var disablesAllPersistence: Bool {
-        disablesAOF && server?.value(of: "save") == ""
-            || isNeeded && setting == .save && new.isEmpty && !writesAOF
-    }
-
-    /// How the server would lose acknowledged writes in normal operation; nil if it would not.
-    func loss(in language: Language) -> String? {
-        guard isNeeded else { return nil }
-        switch name {
-        case "replica-ignore-maxmemory" where new == "no":
-            return language.localized("Replicas will evict keys by themselves, and a failover will lose those keys.")
-        case "shutdown-on-sigterm", "shutdown-on-sigint":
-            guard new.contains("nosave"), !writesAOF else { return nil }
-            return language.localized("A regular stop will lose the writes since the last RDB save.")
-        default: return nil
-        }
-    }
-
     /// What clients or the data may suffer from the change; nil if the change is harmless.
     func warning(in language: Language) -> String? {
         guard isNeeded else { return nil }
@@ -60,6 +29,10 @@ extension SettingChange {
             return language.localized("a power failure will lose more of the recent writes")
         case "stop-writes-on-bgsave-error" where new == "no":
             return language.localized("writes will be accepted even if they can't be saved")
+        case "aof-use-rdb-preamble" where new == "no":
+            return language.localized("an AOF rewrite will fail for a module's data type that needs the RDB format")
+        case "repl-diskless-sync" where startsDiskBasedSync:
+            return language.localized("a full sync will overwrite the master's RDB file")
         case "auto-aof-rewrite-min-size" where number < 1 << 20:
             return language.localized("a small AOF will be rewritten very often")
         case "auto-aof-rewrite-percentage" where number == 0:
@@ -78,13 +51,16 @@ extension SettingChange {
             language.localized("keys will be evicted when the memory is full")
         case "import-mode" where new == "yes":
             language.localized("keys will neither expire nor be evicted")
+        case _ where mayEnlargeValues && server?.mayEvictKeys != true:
+            language.localized("after the next restart or full sync, the existing values may need much more memory")
         default: nil
         }
     }
 
     private func replicationWarning(in language: Language) -> String? {
         switch name {
-        case "min-replicas-to-write" where mayLower:
+        case "min-replicas-to-write" where mayLower,
+            "min-replicas-max-lag" where number == 0 && server?.value(of: "min-replicas-to-write") != "0":
             language.localized("writes will be accepted with fewer replicas than before")
         case "min-replicas-to-write",
             "min-replicas-max-lag" where mayTighten:

@@ -49,7 +49,7 @@ struct SettingChange {
 
     private var isOnMaster: Bool { server?.isMaster == true }
     var number: Int { Int(new) ?? 0 }
-    private var oldNumber: Int? { old.flatMap { Int($0) } }
+    var oldNumber: Int? { old.flatMap { Int($0) } }
     // If the running value is unknown, the checks for both directions apply.
     var mayLower: Bool { oldNumber.map { number < $0 } ?? true }
     private var mayRaise: Bool { oldNumber.map { number > $0 } ?? true }
@@ -79,7 +79,8 @@ struct SettingChange {
 
     /// Why the server would reject the new value, or stop serving clients or replicas with it.
     func obstacle(in state: ClusterState) -> SettingObstacle? {
-        guard isNeeded, let setting else { return nil }
+        guard isNeeded else { return nil }
+        guard let setting else { return startedFile == nil ? nil : fileObstacle(in: state) }
         if let expectation = SettingRequest.expectation(for: changedPart, of: name) {
             return .invalidValue(name, expectation: expectation)
         }
@@ -187,8 +188,9 @@ struct SettingChange {
         guard let server, !state.facts.isInContainer(node) else { return nil }
         let fileSettings = setting == .appendonly ? ["appenddirname", "appendfilename"] : ["dbfilename"]
         return state.nodes.filter { otherNode, other in
-            let isWriting = other.value(of: name).map { $0 != old } == true
-            return isWriting && state.facts.areOnSameHost(otherNode, node) && server.mayShareDirectory(with: other)
+            let isWriting = setting == .appendonly ? other.writesAOF : other.savesRDB
+            return otherNode != node && isWriting && state.facts.areOnSameHost(otherNode, node)
+                && server.mayShareDirectory(with: other)
                 && fileSettings.allSatisfy { other.value(of: $0) == server.value(of: $0) }
         }.keys.min()
     }

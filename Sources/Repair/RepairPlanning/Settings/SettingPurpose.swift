@@ -26,10 +26,16 @@ enum SettingPurpose: CaseIterable {
     /// Nil for a setting that rcdoctor does not know.
     init?(of name: String) {
         let name = ConfigName.canonical(name)
-        let isEncodingThreshold = ["-max-listpack-", "-max-ziplist-", "-max-intset-"].contains(where: name.contains)
-        guard let purpose = isEncodingThreshold ? .local : Self.allCases.first(where: { $0.names.contains(name) })
+        guard
+            let purpose = Self.isEncodingThreshold(name)
+                ? .local : Self.allCases.first(where: { $0.names.contains(name) })
         else { return nil }
         self = purpose
+    }
+
+    /// Whether a setting limits the size of values in a compact encoding.
+    static func isEncodingThreshold(_ name: String) -> Bool {
+        ["-max-listpack-", "-max-ziplist-", "-max-intset-"].contains(where: name.contains)
     }
 
     private var names: [String] {

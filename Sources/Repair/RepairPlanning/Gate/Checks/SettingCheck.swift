@@ -13,10 +13,16 @@ struct SettingCheck: SafetyCheck {
         if SettingPurpose(of: name) == nil {
             verdict.warn(language.localized("rcdoctor does not know the effects of this setting"))
         }
-        if let file = copies[effects.node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
+        if let file = copies[effects.node].unloadedFile, mayOverwrite(file, by: effects) {
             verdict.refuse(.unloadedFile(effects.node, file: file))
         }
         if let change = effects.settingChange { judge(change, into: &verdict) }
+    }
+
+    private func mayOverwrite(_ file: DataCopy.Place, by effects: Effects) -> Bool {
+        if file == .aof { return effects.settingName == "appendonly" }
+        return effects.settingName == "save"
+            || effects.settingChange.map { $0.startedFile == .rdb || $0.startsDiskBasedSync } == true
     }
 
     func judge(_ change: SettingChange, into verdict: inout Gate.Verdict) {
@@ -24,7 +30,7 @@ struct SettingCheck: SafetyCheck {
         let marker = nodes[change.node]?.value(of: WriteFence.markerSetting)
         if WriteFence(marker: marker)?.removal.contains(.set(change.name, .text(change.new))) == true { return }
         verdict.refuse(change.obstacle(in: state).map(GateRefusal.setting))
-        if change.startsPersistence, copies[change.node].files.facts.isEmpty {
+        if change.startedFile != nil, copies[change.node].files.facts.isEmpty {
             verdict.markDestructive(
                 because: language.localized(
                     """

@@ -100,6 +100,15 @@ package struct ServerState: Sendable {
     /// The running value of a setting, by its canonical name; nil if the value is unknown or secret.
     func value(of name: String) -> String? { changedSettings[name] ?? config?[name]?.text }
 
+    var writesAOF: Bool { value(of: "appendonly").map { $0 == "yes" } ?? (info.integer("aof_enabled") == 1) }
+
+    /// Whether the server is known to write its RDB file at save points or when a signal stops it.
+    var savesRDB: Bool {
+        guard let savePoints = value(of: "save") else { return false }
+        return !savePoints.isEmpty
+            || ShutdownBehavior.settingNames.contains { ShutdownBehavior(options: $0, value: value(of:)).savesRDB }
+    }
+
     /// Whether two servers have the same `dir`, and nothing shows that they run on different hosts or in containers.
     func mayShareDirectory(with other: ServerState) -> Bool {
         guard let directory = value(of: "dir"), directory == other.value(of: "dir") else { return false }
@@ -211,6 +220,8 @@ package struct ServerState: Sendable {
 
     /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
     func memoryShortage(bySetting setting: String, to value: String, name: NodeName) -> MemoryShortage? {
+        // Nothing is evicted during an import, so the data may have grown beyond the limit.
+        if setting == "import-mode" { return value == "no" ? eviction(name, above: nearlyFull) : nil }
         var changed = self
         changed.set(setting, to: value)
         let exposesMoreKeys = policy.hasPrefix("volatile") && changed.policy.hasPrefix("allkeys")
@@ -246,8 +257,11 @@ package struct ServerState: Sendable {
         return .wouldRejectWrites(name, used: used, limit: limit)
     }
 
+    /// Whether the node has keys, and evicts some once it reaches maxmemory.
+    var mayEvictKeys: Bool { evicts && limit > 0 && keys > 0 }
+
     private func eviction(_ name: NodeName, above mark: Int) -> MemoryShortage? {
-        guard evicts, limit > 0, keys > 0, used > mark else { return nil }
+        guard mayEvictKeys, used > mark else { return nil }
         return .wouldEvict(name, used: used, limit: limit)
     }
 
