@@ -120,7 +120,8 @@ class Operator:
         discarded = ledger.discarded()
         status, output = self.confirm(command)
         if status == 0:
-            ledger.record_success(output, discarded)
+            prefix = re.search(r"--prefix (\S+)", command)
+            ledger.record_success(output, discarded, prefix[1] if prefix else "")
         return status, output
 
     def recover(self, target, ledger):

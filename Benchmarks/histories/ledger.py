@@ -8,13 +8,15 @@ from deployments import TAGS
 from servers import data_files
 
 # The output of a repair that exited with 0, the writes that it had to keep, and those that were unreadable afterwards.
-Success = namedtuple("Success", "output at_stake unreadable")
+# `prefix` is that of `--restore --prefix`, which promises the values only under other names.
+Success = namedtuple("Success", "output at_stake unreadable prefix")
 
 
-def missing(writes, datasets):
-    """The writes for which no dataset has the value, or a later value of the same key."""
+def missing(writes, datasets, prefix=""):
+    """The writes for which no dataset has the value, or a later value of the same key, with or without the prefix."""
     return {write for write in writes
-            if not any(keys.get(write.key) and int(keys[write.key].value) >= write.number for keys in datasets)}
+            if not any(keys.get(name) and int(keys[name].value) >= write.number
+                       for keys in datasets for name in (write.key, prefix + write.key))}
 
 
 def is_named(backup, output):
@@ -49,12 +51,12 @@ class Ledger:
         """The writes that are neither in the memory of a running node nor in the files of a stopped node."""
         return missing(self.writes(), self.datasets(self.deployment.nodes))
 
-    def unreadable(self):
-        return missing(self.writes(), self.datasets(self.deployment.settle(0).masters[TAGS[0]]))
+    def unreadable(self, prefix=""):
+        return missing(self.writes(), self.datasets(self.deployment.settle(0).masters[TAGS[0]]), prefix)
 
-    def record_success(self, output, discarded_before):
+    def record_success(self, output, discarded_before, prefix=""):
         at_stake = self.writes() - discarded_before
-        self.successes.append(Success(output, at_stake, self.unreadable()))
+        self.successes.append(Success(output, at_stake, self.unreadable(prefix), prefix))
 
     def judge(self, state_homes=("state",)):
         """Maps verdicts to writes. The application must have stopped."""
@@ -68,7 +70,8 @@ class Ledger:
             # An AOF has no offset, so a repair may be unable to decide. It must then name the backup.
             has_aof = self.deployment.history.persistence == "aof"
             named = [backup.keys for backup in backups if has_aof and is_named(backup, success.output)]
-            unreported |= missing(success.at_stake & (success.unreadable | unreadable), named)
+            unreadable_at_end = self.unreadable(success.prefix) if success.prefix else unreadable
+            unreported |= missing(success.at_stake & (success.unreadable | unreadable_at_end), named)
         return {
             "lost": lost,
             "false success": unreported,
