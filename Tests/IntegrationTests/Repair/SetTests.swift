@@ -238,17 +238,22 @@ extension RealClusters {
 
         @Test("no setting makes a server overwrite an RDB file that it has not loaded")
         func unloadedRDB() async throws {
+            let source = try TemporaryDirectory()
+            defer { source.remove() }
+            try await TestServer.with { other in
+                try other.writeKeys(count: 3, prefix: "key:")
+                try other.execute("SAVE")
+                try FileManager.default.copyItem(atPath: other.directory.file("dump.rdb"), toPath: source.file("rdb"))
+            }
+            // The time in the file's header must precede the start, and both are in whole seconds.
+            try await Task.sleep(for: .seconds(3))
             try await TestCluster.withDaemons(nodes: 1) { _ in
                 ["appendonly no", "save \"\""]
             } body: { group in
-                let file = group[0].directory.file("dump.rdb")
-                try await TestServer.with { other in
-                    try other.writeKeys(count: 3, prefix: "key:")
-                    try other.execute("SAVE")
-                    try FileManager.default.copyItem(atPath: other.directory.file("dump.rdb"), toPath: file)
-                }
-                // A file from the moment of the start could be the server's own.
-                try FileManager.default.setAttributes([.modificationDate: Date.now - 3_600], ofItemAtPath: file)
+                try FileManager.default.copyItem(
+                    atPath: source.file("rdb"),
+                    toPath: group[0].directory.file("dump.rdb")
+                )
                 for (name, value) in [("save", "60 1"), ("shutdown-on-sigint", "save"), ("repl-diskless-sync", "no")] {
                     try await group.expectRefusal(of: name, to: value, saying: "would overwrite its RDB file")
                 }
