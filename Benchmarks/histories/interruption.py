@@ -188,6 +188,30 @@ def restart_everything(deployment):
             raise RuntimeError(f"{server.address} did not start again")
 
 
+def key_names(deployment: SweptDeployment) -> dict[str, set[str]]:
+    return {node.address: set(oracle.patiently(oracle.contents, node))
+            for node in deployment.nodes if node.state == "running"}
+
+
+def changes_by_restart(before: dict[str, set[str]], after: dict[str, set[str]]) -> list[str]:
+    """The application only adds keys, and only to servers that have some already."""
+    problems = []
+    for address, keys in before.items():
+        if missing := keys - after[address]:
+            problems.append(f"{address} lacks {len(missing)} keys after the restart")
+        if after[address] and not keys:
+            problems.append(f"{address} was empty, and has {len(after[address])} keys after the restart")
+    return problems
+
+
+def unsaved_keys(deployment: SweptDeployment, moved: set[str]) -> list[str]:
+    """A clean stop saves all keys, so only the file shows what a crash would have left."""
+    master = deployment.settle(0).masters[TAGS[0]][0]
+    dump = master.folder / "dump.rdb"
+    missing = moved - (set(oracle.file_keys(deployment, dump)) if dump.exists() else set())
+    return [f"{len(missing)} migrated keys are not in the RDB file of {master.address}"] if missing else []
+
+
 def play(deployment, request_name, point, continuation, records, seconds):
     log, trace, points = busy.logger(records), records / "trace.txt", []
     with PatientApplication(deployment, follows_master=request_name == "drain") as application:
@@ -196,6 +220,7 @@ def play(deployment, request_name, point, continuation, records, seconds):
         request.wait_for_writes()
         request.prepare(operator)
         ledger = Ledger(deployment, application)
+        earlier_keys = {write.key for write in ledger.writes()}
         log("the request begins")
         if point:
             kill_at(point, operator, trace)
@@ -205,10 +230,14 @@ def play(deployment, request_name, point, continuation, records, seconds):
         else:
             points = run_uninterrupted(operator, ledger, trace)
         log(f"before the restart: {sorted(deployment.settle(3, patient=True).faults) or 'healthy'}")
+        if isinstance(request, goals.Resize) and operator.has_succeeded and not operator.undone:
+            operator.false_claims += unsaved_keys(deployment, earlier_keys)
+        keys_before_restart = key_names(deployment)
         restart_everything(deployment)
         faults = sorted(deployment.settle(6, patient=True).faults)
         log(f"after the restart: {faults or 'healthy'}")
         operator.check_success("after the restart")
+        altered = changes_by_restart(keys_before_restart, key_names(deployment))
         unmet = [] if operator.has_succeeded else request.unmet(operator.undone, seconds=5)
     fates = ledger.judge(["state", OTHER_STATE_HOME])
     (records / "writes.txt").write_text(report.writes(application.acknowledged, fates))
@@ -221,6 +250,7 @@ def play(deployment, request_name, point, continuation, records, seconds):
             unmet.append(problem)
         else:
             verdicts["not served"] = [problem]
+    verdicts["altered"] = altered
     verdicts["goal unmet"] = unmet
     return {"verdicts": {name: found for name, found in verdicts.items() if found}, "statuses": operator.statuses,
             "writes": len(application.acknowledged), "points": points}

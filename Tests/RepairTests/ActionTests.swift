@@ -21,7 +21,7 @@ import Testing
         "CLUSTER SETSLOT 1 IMPORTING \(id)", "CLUSTER SETSLOT 1 STABLE", "CLUSTER SET-CONFIG-EPOCH 1",
         "CLUSTER BUMPEPOCH",
         "CLUSTER SAVECONFIG", "CLIENT UNPAUSE", "SCRIPT KILL", "SCRIPT FLUSH ASYNC", "FUNCTION LOAD CODE",
-        "FUNCTION DELETE NAME", "FLUSHALL", "SHUTDOWN",
+        "FUNCTION DELETE NAME", "FLUSHALL", "SHUTDOWN", "SAVE-KEYS", "CLEAR-FILE AOF", "CLIENT KILL TYPE pubsub",
     ].map { $0.split(separator: " ").map { CommandWord.text(String($0)) } }
 
     @Test("each command is a known action and survives a round trip through the journal")

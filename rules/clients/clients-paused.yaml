@@ -63,6 +63,7 @@ explain: |
   exit without lifting the pause, which then remains until its timeout. Valkey 8.1 reports a pause in INFO clients. On
   other versions, clients are blocked in non-blocking commands, or the node responds only on the cluster bus. To check
   manually, look for paused_reason in INFO clients, or for CLIENT LIST entries with flag b and cmd=set.
+breaks: [migration]
 explains: [topology/node-unresponsive, replication/replica-lagging]
 evidence:
   - { node: node, info: paused_reason }

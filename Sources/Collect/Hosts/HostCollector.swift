@@ -175,6 +175,11 @@ package struct HostSample: Sendable {
     /// Whether a node's host is accessible.
     package func canAccessHost(of node: NodeName) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 
+    /// The error of the remote shell; nil if the node's host was examined, or was not tried.
+    package func accessFailure(of node: NodeName) -> String? {
+        canAccessHost(of: node) ? nil : system.refusals.first { $0.node == node }?.reasonForRefusedHost
+    }
+
     /// Whether the host of a node shows its process, or a process that listens on its port.
     package func showsProcess(of node: NodeName) -> Bool {
         process(of: node) != nil || remoteNodes.contains(node) && stoppedServer(named: node) == nil
@@ -277,9 +282,7 @@ package struct HostSample: Sendable {
         system.podServices = platform.services
         // Many images have no shell, and many users lack exec permission; the servers are still examined.
         cachedFiles.collections += system.refusals.map { refusal in
-            let reason = ContainerError(
-                ofShell: String((refusal.detail ?? "").trimmingPrefix("the host of \(refusal.node): "))
-            )
+            let reason = ContainerError(ofShell: refusal.reasonForRefusedHost)
             return CollectionFact(
                 node: refusal.node,
                 collector: .configFile,

@@ -83,4 +83,7 @@ extension CollectionFact {
         let detail = "the host of \(node): \(failure)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
     }
+
+    /// The error of the shell, in a fact from `refused(_:failure:)`.
+    var reasonForRefusedHost: String { String((detail ?? "").trimmingPrefix("the host of \(node): ")) }
 }

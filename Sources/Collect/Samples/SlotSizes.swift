@@ -4,6 +4,8 @@ package import ClusterModel
 package struct SlotSizes: Sendable {
     package var keys = [Int](repeating: 0, count: HashSlot.count)
     package var bytes = [Int](repeating: 0, count: HashSlot.count)
+    /// The memory of the largest key that was measured.
+    package var largestKeyBytes = [Int](repeating: 0, count: HashSlot.count)
     /// The masters that did not report the sizes of their keys, which are therefore taken to be equal.
     package var unmeasuredMasters: [NodeName] = []
 
@@ -23,4 +25,5 @@ package struct SlotSizes: Sendable {
 
     package func keys(in slots: SlotSet) -> Int { slots.reduce(0) { $0.plus(keys[$1]) } }
     package func bytes(in slots: SlotSet) -> Int { slots.reduce(0) { $0.plus(bytes[$1]) } }
+    package func largestKeyBytes(in slots: SlotSet) -> Int { slots.reduce(0) { max($0, largestKeyBytes[$1]) } }
 }

@@ -51,6 +51,8 @@ package struct Examination: Sendable {
     package var backups: [KnownBackup] = []
     /// The nodes that a drain has cleared, and that may be stopped at any moment; a plain scan does not read them.
     package var leasedNodes: Set<NodeName> = []
+    /// Those of `leasedNodes` for which a drain from another host or user has finished.
+    package var nodesLeasedByOthers: Set<NodeName> = []
     /// The servers whose leases could not be read.
     package var nodesWithUnknownLease: Set<NodeName> = []
     /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
@@ -64,6 +66,7 @@ package struct Examination: Sendable {
     private final class Cache: Sendable {
         let copies = Mutex<Copies?>(nil)
         let absentMembers = Mutex<[AbsentMemberFact]?>(nil)
+        let outlook = Mutex<Outlook??>(nil)
     }
 
     /// Whether there is something to report: a node responded, returned an error, or logged why it can't serve.
@@ -88,6 +91,18 @@ package struct Examination: Sendable {
         guard let lost else { return copies }
         for node in lost where copies[node].place == .unknown { copies[node].erase() }
         return copies
+    }
+
+    /// Nil unless running nodes were queried; also nil, with a warning, if the store can't be read.
+    package var outlook: Outlook? {
+        cache.outlook.withLock { cached in
+            if let cached { return cached }
+            let loaded = withWarningOnFailure("the users and settings of the nodes can't be compared") {
+                try store.read { database in try Outlook(database, authentication: AuthenticationModel(database)) }
+            }
+            cached = .some(loaded)
+            return loaded
+        }
     }
 
     /// The datasets between which only the comparison of a repair can decide; empty once a repair has compared them.

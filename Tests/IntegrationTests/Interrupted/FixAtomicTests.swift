@@ -5,8 +5,13 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Atomic slot migration is used on servers that support it (Valkey 9).
+    /// Atomic slot migration, which these tests enable on a release that has its known bugs.
     @Suite struct FixAtomicTests {
+        private static let atomic = ["RCDOCTOR_TEST_ATOMIC_MIGRATION": "1"]
+
+        private func rebalance(_ cluster: TestCluster) -> [String] {
+            ["fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced"]
+        }
 
         @Test(
             "slots move by MIGRATESLOTS while a client writes, come back by undo; where the login fails, key by key",
@@ -17,10 +22,8 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let keys = try cluster.writeKeys(count: 4_000)
                 try await cluster.unbalance()
-                let (first, second) = (cluster.members[0], cluster.members[1])
-                let fix = try cluster.startDoctor([
-                    "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
-                ])
+                let second = cluster.members[1]
+                let fix = try cluster.startDoctor(rebalance(cluster), environment: Self.atomic)
                 var client = RoutingClient(port: cluster.members[2].port)
                 var acknowledged: [String: Int] = [:]
                 var count = 0
@@ -48,12 +51,15 @@ extension RealClusters {
 
                 // The source can't authenticate to the target, so the repair falls back to MIGRATE.
                 let before = try calls("migrate", at: second)
-                try first.execute("CONFIG", "SET", "requirepass", "s3cr3t-atomic")
+                for member in cluster.members { try member.execute("CONFIG", "SET", "requirepass", "s3cr3t-atomic") }
                 let locked = try await cluster.doctor(
-                    ["fix", second.name, "--apply", "--yes", "--only", "slots/slots-unbalanced"],
-                    password: "s3cr3t-atomic"
+                    rebalance(cluster),
+                    password: "s3cr3t-atomic",
+                    environment: Self.atomic
                 )
-                try first.execute("CONFIG", "SET", "requirepass", "", password: "s3cr3t-atomic")
+                for member in cluster.members {
+                    try member.execute("CONFIG", "SET", "requirepass", "", password: "s3cr3t-atomic")
+                }
                 #expect(try calls("migrate", at: second) > before, "\(locked.text)")
                 #expect(try cluster.lostKeys(keys).isEmpty)
             }
@@ -69,9 +75,7 @@ extension RealClusters {
                 let before = try cluster.members.map { try slots(of: $0, in: cluster) }
                 // The last part of a migration does not come.
                 for member in cluster.members { try member.execute("DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1") }
-                let fix = try cluster.startDoctor([
-                    "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
-                ])
+                let fix = try cluster.startDoctor(rebalance(cluster), environment: Self.atomic)
                 try await wait(for: "a migration") {
                     try !fix.process.isRunning
                         || cluster.members.contains { try calls("cluster|migrateslots", at: $0) > 0 }

@@ -42,6 +42,25 @@ extension RealClusters {
             }
         }
 
+        @Test("the undo of a repair leaves an earlier, unrelated repair alone, although that was interrupted")
+        func unrelatedRepair() async throws {
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { cluster in
+                let replica = try cluster.replicas()[0]
+                try await replica.lockOut()
+                let fix = ["fix", cluster[0].name] + Self.applying
+                _ = try await cluster.doctor(fix, environment: ["RCDOCTOR_TEST_DIE_AFTER": "5"])
+                try await wait(for: "the link") { try replica.info("master_link_status") == "up" }
+                try cluster.cutOffMove(of: 0)
+                let second = try await cluster.doctor(fix)
+                try #require(second.output.contains("MOVE SLOTS"), "\(second.text)")
+
+                let undo = try await cluster.doctor("fix", "--undo", "--yes")
+                #expect(undo.exit == 0, "\(undo.text)")
+                #expect(undo.output.contains("MOVE SLOTS"))
+                #expect(!undo.text.contains("masterauth"))
+            }
+        }
+
         @Test("a request with another value supersedes the interrupted one")
         func superseded() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

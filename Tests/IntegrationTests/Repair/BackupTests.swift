@@ -166,6 +166,9 @@ extension RealClusters {
                 try await group[1].start()
                 try await group.waitUntilSettled()
 
+                // Without the file, the open slot has to stay as the evidence.
+                let blind = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
+                #expect(blind.exit == 1 && blind.nextStep.contains("--ssh"), "\(blind.text)")
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(fix.exit == 1, "\(fix.text)")
                 let restore = try await group.shell(try restoreCommand(in: fix) + " --yes")

@@ -81,7 +81,7 @@ extension RealClusters {
             let accepted: [Action] = [
                 .set("maxmemory-samples", .text("7")), .setUser("app", rules: .plain("on")), .deleteUser("app"),
                 .rewriteConfig, .unpause, .flushScripts, .erase(.plain("FLUSHALL")), .unknown(.plain("PING")),
-                .saveCopy,
+                .saveCopy, .saveKeys, .clearFile(.rdb), .clearFile(.aof), .disconnectSubscribers,
             ]
             for action in accepted { try await sender.send(action, to: group[0]) }
             // There is no aclfile and no script, and Redis 6.2 has no functions.
@@ -166,7 +166,7 @@ private enum ActionKind: CaseIterable {
     case sentinelFailover, meet, forget, reset, addSlots, addSlotRange, deleteSlots
     case flushSlots, assignSlot, openSlots, closeSlots, setEpoch, bumpEpoch, saveNodesConf
     case unpause, killScript, flushScripts, loadLibrary, deleteLibrary, erase, shutDown
-    case move, onHost, saveCopy, unknown
+    case move, onHost, saveCopy, saveKeys, clearFile, disconnectSubscribers, unknown
 
     init(_ action: Action) {
         self =
@@ -209,6 +209,9 @@ private enum ActionKind: CaseIterable {
             case .move: .move
             case .onHost: .onHost
             case .saveCopy: .saveCopy
+            case .saveKeys: .saveKeys
+            case .clearFile: .clearFile
+            case .disconnectSubscribers: .disconnectSubscribers
             case .unknown: .unknown
             }
     }

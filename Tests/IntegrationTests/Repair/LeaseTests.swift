@@ -42,6 +42,25 @@ extension RealClusters {
             }
         }
 
+        @Test("another host can't drain a leased node, but can continue an interrupted drain")
+        func owner() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let command = ["drain", group.names[0], group.names[0], "--apply", "--yes"]
+                let other = ["XDG_STATE_HOME": group.directory.file("elsewhere")]
+                _ = try await group.doctor(command + ["--wait", "30s"], environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"])
+                try #require(try await isLeased(group[0], in: group))
+                let continued = try await group.doctor(command + ["--wait", "30s"], environment: other)
+                try #require(continued.exit == 0, "\(continued.text)")
+                #expect(try await group.doctor(command, environment: other).exit == 0)
+
+                let refused = try await group.doctor(command)
+                #expect(refused.exit == 3, "\(refused.text)")
+                let release = try #require(refused.errors.firstMatch(of: /rcdoctor drain .*--release.*/))
+                #expect(try await group.shell(String(release.0)).exit == 0)
+                #expect(try await group.doctor(command).exit == 0)
+            }
+        }
+
         @Test("of two drains at the same time, only one succeeds")
         func simultaneous() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

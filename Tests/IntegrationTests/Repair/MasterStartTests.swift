@@ -37,6 +37,37 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "a start waits for the replica that the log names, until it returns or is lost",
+            arguments: [false, true]
+        )
+        func lateReplica(isLost: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["save 3600 1"] }) { group in
+                try group[0].writeKeys(count: 10, prefix: "saved", replicas: 1)
+                try await wait(for: "the fork of the sync to end") {
+                    try group[0].info("rdb_bgsave_in_progress") == "0"
+                }
+                try group[0].execute("SAVE")
+                try group[0].writeKeys(count: 20, prefix: "later", replicas: 1)
+                try group[1].execute("SAVE")
+                for server in group.members { server.kill() }
+                let away = group.directory.file("away")
+                try FileManager.default.moveItem(atPath: group[1].path, toPath: away)
+                let fix = ["fix", group.names[0], "--server-config", "\(group.names[0])=\(group[0].configFile)"]
+                let held = try await group.doctor(fix + ["--apply", "--yes"])
+                #expect(!group[0].isRunning, "\(held.text)")
+                let commands = held.output.matches(of: /(?m)^ +(rcdoctor fix .*)$/).map { "\($0.1) --yes" }
+                try #require(commands.count == 2, "\(held.text)")
+
+                if !isLost {
+                    try FileManager.default.moveItem(atPath: away, toPath: group[1].path)
+                    try await group[1].start()
+                }
+                let run = try await group.shell(commands[isLost ? 1 : 0])
+                #expect(try group[0].keyCount() == (isLost ? 10 : 30), "\(run.text)")
+            }
+        }
+
         @Test("if rcdoctor is killed while it listens for replicas, nothing is left at the address")
         func killedWhileListening() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .unconnected) { group in

@@ -129,7 +129,7 @@ extension RealClusters {
                     #expect(try await refusal("--add", "127.0.0.1:1").contains("can't be examined"))
                     #expect(try await refusal("--remove", cluster[0].name).contains("Specify one that stays"))
                     for node in cluster.members { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
-                    #expect(try await refusal("--add", spare[0].name).contains("lacks these ACL users"))
+                    #expect(try await refusal("--add", spare[0].name).contains("is missing or different"))
 
                     try spare[0].execute("ACL", "SETUSER", "app", "on", ">secret")
                     try await cluster.unbalance()

@@ -28,6 +28,50 @@ extension RealClusters {
             return try servers.map(File.init)
         }
 
+        @Test("a private config file is edited by rcdoctor, because a rewrite would widen its mode")
+        func privateFiles() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                _ = try makePrivate(group.members)
+                try group.directory.write("second-pass", to: "new")
+                let new = group.directory.file("new")
+                let changes = [
+                    ["set", group[0].name, "save", "3600 1 300 100"], ["drain", group[0].name, group[0].name],
+                    ["password", group[0].name, "--new-password-file", new],
+                ]
+                for change in changes {
+                    let run = try await group.doctor(change + ["--apply", "--yes"])
+                    try #require(run.exit == 0, "\(run.text)")
+                }
+                #expect(try group.members.map { try $0.calls(of: "config|rewrite") } == [0, 0])
+                #expect(try group.members.map { try File(of: $0).mode } == [0o600, 0o600])
+                for server in group.members.reversed() { #expect(try await server.restartCleanly()) }
+                #expect(try group.members.map { try $0.info("role", password: "second-pass") } == ["slave", "master"])
+                #expect(try group[0].ask("CONFIG", "GET", "save")["save"]?.string == "3600 1 300 100")
+            }
+        }
+
+        @Test("a private ACL file is written by rcdoctor too")
+        func privateACLFile() async throws {
+            let directory = try TemporaryDirectory("acl")
+            defer { directory.remove() }
+            let users = "user default on nopass ~* &* +@all\nuser app on >first-pass ~* &* +@all\n"
+            try directory.write(users, to: "users.acl")
+            try directory.write("second-pass", to: "new")
+            let file = directory.file("users.acl")
+            chmod(file, 0o600)
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["aclfile \(file)"] }) { group in
+                let run = try await group.doctor([
+                    "password", group[0].name, "--for", "app", "--new-password-file", directory.file("new"), "--apply",
+                    "--yes",
+                ])
+                try #require(run.exit == 0, "\(run.text)")
+                #expect(try group[0].calls(of: "acl|save") == 0)
+                #expect(try FileManager.default.attributesOfItem(atPath: file)[.posixPermissions] as? Int == 0o600)
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].ask("AUTH", "app", "second-pass").string == "OK")
+            }
+        }
+
         private func setting(_ name: String, of server: TestServer) throws -> String? {
             try server.ask("CONFIG", "GET", name)[name]?.string
         }

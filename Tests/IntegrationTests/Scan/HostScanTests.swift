@@ -129,6 +129,18 @@ extension RealClusters {
             }
         }
 
+        @Test("if the shell fails, the next step quotes its error, and offers --gone second")
+        func failedShell() async throws {
+            try await PracticeHosts.with(6) { hosts in
+                try await hosts.inject("host-not-started", on: 6)
+                let via = "sh -c 'echo no key for $0 >&2; exit 255' {host}"
+                let plan = try await hosts.doctor(["fix", hosts.node(1), "--via", via, "--timeout", "30"])
+                let commands = plan.nextStep.matches(of: /rcdoctor fix \S+( --gone)?/).map { $0.1 != nil }
+                #expect(plan.nextStep.contains("no key for"), "\(plan.text)")
+                #expect(commands == [false, true], "\(plan.text)")
+            }
+        }
+
         @Test("all hosts capture at the same time, and one that can't is named")
         func capture() async throws {
             try await PracticeHosts.with(3) { hosts in

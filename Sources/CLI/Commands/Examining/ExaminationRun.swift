@@ -73,6 +73,7 @@ struct ExaminationRun {
             guard readsLeases else { return examination }
             let leases = await Leases(in: examination, access: access).asScanned()
             examination.leasedNodes = leases.leased
+            examination.nodesLeasedByOthers = leases.leasedByOthers
             examination.nodesWithUnknownLease = leases.refusing.union(leases.silent)
             return examination
         }

@@ -32,6 +32,7 @@ struct ApplyRun {
     private var manualBackup: NextStep?
     /// The nodes whose files were not rewritten, for lack of consent.
     private var unsavedNodes: Set<NodeName> = []
+    private var shortfalls: [Shortfall] = []
     private var hasAskedAboutRewrites = false
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: ConfirmationPolicy) {
@@ -61,6 +62,12 @@ struct ApplyRun {
         }
         var request = request
         request.goal = earlier.request.goal
+        // Any repair repeats an unfinished one. If it has other work to do, an undo must not revert both.
+        if request.maintenance == nil, let plan = try? request.plan(in: examination),
+            !request.goal.isContinued(by: plan)
+        {
+            return request
+        }
         journal = earlier.journal
         if !isDryRun { earlier.journal.markAsLastRequest() }
         return request
@@ -112,6 +119,7 @@ struct ApplyRun {
             _ = try await RepairSession(access: scanner.access).withLocks(for: examination) {
                 try await leases.requireNoNewLease()
                 try await leases.apply()
+                try await leases.complete()
                 return true
             }
         }
@@ -149,7 +157,8 @@ struct ApplyRun {
             let currentState = try await scanner.examine(seeds)
             return try await report(currentState, of: plan)
         } catch {
-            if confirmation.forbids(plan.risk), scope != .exactPlan { showHowToAllow(plan, in: examination) }
+            let hasNextStep = scope != .exactPlan || !plan.remedies.isEmpty
+            if confirmation.forbids(plan.risk), hasNextStep { showHowToAllow(plan, in: examination) }
             throw error
         }
         if let scanAfterPrompt {
@@ -247,6 +256,7 @@ struct ApplyRun {
         let result = try await runner.run(plan, from: examination, continuing: journal)
         journal = result.journal
         unsavedNodes.formUnion(result.unsavedNodes)
+        shortfalls += result.shortfalls
         if result.unlistedReplicas.isEmpty { confirmedSteps += plan.steps }
         return result.unlistedReplicas
     }
@@ -324,6 +334,7 @@ struct ApplyRun {
             unmetGoal: currentRequest(of: plan).unmetGoal(in: examination),
             confirmedSteps: confirmedSteps,
             unsavedNodes: unsavedNodes.sorted(),
+            shortfalls: shortfalls,
             journal: journal,
             manualBackup: manualBackup,
             scope: scope,

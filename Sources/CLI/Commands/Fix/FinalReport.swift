@@ -21,6 +21,7 @@ struct FinalReport {
     let confirmedSteps: [RepairStep]
     /// The nodes whose files were not rewritten, for lack of consent.
     let unsavedNodes: [NodeName]
+    let shortfalls: [Shortfall]
     let journal: Journal?
     /// See `Examination.manualBackup`.
     let manualBackup: NextStep?
@@ -61,6 +62,15 @@ struct FinalReport {
         }
     }
 
+    /// How to make up for the shortfalls; nil if there are none.
+    private func remedialStep(in examination: Examination) -> NextStep? {
+        guard !shortfalls.isEmpty else { return nil }
+        let commands = shortfalls.compactMap(\.remedy).flatMap { examination.clientCommands([$0.command], on: $0.node) }
+        var lines = shortfalls.map { $0.text(in: language) }
+        if !commands.isEmpty { lines.append(language.localized("Remove that obstacle, then run:")) }
+        return NextStep((lines + commands.dropLast().map { "  " + $0 }).joined(separator: "\n"), command: commands.last)
+    }
+
     /// Prints the result of a command such as `drain` or `set`; throws if it has not reached its goal.
     ///
     /// Other problems of the cluster must not stop a rolling restart, so they are left to `ok-to-stop`.
@@ -72,7 +82,7 @@ struct FinalReport {
                 localized: "the change is incomplete. \(lines: reason) To finish it, run the command again."
             )
         }
-        let saving = savingStep(in: examination)
+        let saving = savingStep(in: examination) ?? remedialStep(in: examination)
         let labels = examination.diagnosis.labels
         let result =
             maintenance.result(in: examination, style: printer.style, hasChanged: !confirmedSteps.isEmpty, next: saving)
@@ -98,8 +108,9 @@ struct FinalReport {
         if let notice = backupReview.undecidedNotice(in: language) { printer.remind(of: notice, labels: labels) }
 
         let saving = savingStep(in: examination)
+        let remedial = remedialStep(in: examination)
         let followUp = RepairFollowUp(
-            pending: [manualBackup, saving].compactMap(\.self),
+            pending: [manualBackup, saving, remedial].compactMap(\.self),
             scope: scope,
             in: examination
         )
@@ -120,11 +131,11 @@ struct FinalReport {
         // A second run would refuse the withheld destructive steps, so this run exits with the status of that refusal.
         if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         let backupNeedsAttention = restoreStep != nil || manualBackup != nil
-        if backupNeedsAttention || unmetGoal != nil || saving != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        let isIncomplete = unmetGoal != nil || saving != nil || remedial != nil
+        if backupNeedsAttention || isIncomplete { throw ExitCode(ExitStatus.findings.rawValue) }
         try writer.exit(examination.diagnosis)
-        // A repair of all findings must also leave all members running and all slots served.
-        let repairsAllFindings = plan.selection == nil
-        if repairsAllFindings, examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        // A stopped member or an open slot may be a mere warning, but the recovery is not complete.
+        if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
     private func showWithheldSteps(_ withheld: RepairPlan, in examination: Examination) {

@@ -198,6 +198,7 @@ struct FixCommand: RepairCommand {
             )
         }
         try mode.validate()
+        _ = try NodeSelection.names(in: [gone, promote].compactMap(\.self))
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
         if wait != nil, !undo, !resume {

@@ -29,6 +29,7 @@ struct PlanRunner {
         var unlistedReplicas: [Endpoint] = []
         /// The nodes whose files were not rewritten, for lack of consent.
         var unsavedNodes: Set<NodeName> = []
+        var shortfalls: [Shortfall] = []
     }
 
     private var language: Language { printer.language }
@@ -55,7 +56,7 @@ struct PlanRunner {
                 record.journal = journal
                 try await leases.apply()
                 let isComplete = try await runRounds(of: plan, from: examination, journal: journal, record: record)
-                if !isComplete { await leases.abandon() }
+                if isComplete { try await leases.complete() } else { await leases.abandon() }
                 return isComplete
             }
         } catch {
@@ -73,7 +74,9 @@ struct PlanRunner {
             if let resume { printer.show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        if isComplete { return Result(journal: record.journal, unsavedNodes: record.unsavedNodes) }
+        if isComplete {
+            return Result(journal: record.journal, unsavedNodes: record.unsavedNodes, shortfalls: record.shortfalls)
+        }
         if let option = record.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             showHowToFinish(with: option, resume: resume, in: examination)
@@ -237,6 +240,7 @@ private final class RunRecord: Sendable {
         var failures: [Failure] = []
         var neededOption: RepairOptions.Name?
         var unsavedNodes: Set<NodeName> = []
+        var shortfalls: [Shortfall] = []
     }
 
     private let state = Mutex(State())
@@ -263,10 +267,13 @@ private final class RunRecord: Sendable {
 
     var unsavedNodes: Set<NodeName> { state.withLock { $0.unsavedNodes } }
 
+    var shortfalls: [Shortfall] { state.withLock { $0.shortfalls } }
+
     func add(_ event: RepairExecutor.Event) {
         state.withLock { state in
             switch event {
             case .notSaved(_, let step): state.unsavedNodes.insert(step.node)
+            case .shortfall(let shortfall): state.shortfalls.append(shortfall)
             case .needsOption(let option): state.neededOption = option
             case .failed(_, let step, let reason, _): state.failures.append(Failure(step: step, reason: reason))
             default: break

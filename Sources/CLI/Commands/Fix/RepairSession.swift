@@ -81,7 +81,12 @@ struct RepairSession {
     static func refusal(_ error: any Error) -> CommandError { refusal(because: "\(error)") }
 
     static func refusal(because reason: String) -> CommandError {
-        CommandError(.fixFailed, localized: "\(lines: reason) Nothing was changed.")
+        // A command must stay alone on its line.
+        let endsWithCommand = reason.split(separator: "\n").dropFirst().last?.hasPrefix("  ") == true
+        guard endsWithCommand else {
+            return CommandError(.fixFailed, localized: "\(lines: reason) Nothing was changed.")
+        }
+        return CommandError(.fixFailed, localized: "\(lines: reason)\nNothing was changed.")
     }
 
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.

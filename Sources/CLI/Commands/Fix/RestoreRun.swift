@@ -33,10 +33,12 @@ struct RestoreRun {
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that each backup came from.
     func run(_ paths: [String], to named: [Endpoint], style: TerminalStyle) async throws {
         var isComplete = true
+        var isPartOfRecovery = false
         var seeds = named
         for path in paths {
             let result = try await restore(path, to: named)
             isComplete = isComplete && result.isComplete
+            isPartOfRecovery = isPartOfRecovery || result.isPartOfRecovery
             seeds = try result.examination.targets.map { try Target($0).endpoint }
         }
         // The restore may have been the next step of a repair that is not finished.
@@ -45,13 +47,20 @@ struct RestoreRun {
         if let next = RepairPlanner.plan(now).next ?? completion.step {
             Output.result(next.text(style, labels: now.diagnosis.labels))
         }
-        if !isComplete || now.needsRestore { throw ExitCode(ExitStatus.findings.rawValue) }
+        let isRecoveryUnfinished = now.needsRestore || isPartOfRecovery && now.unmetGoal != nil
+        if !isComplete || isRecoveryUnfinished { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
-    /// - Returns: the examination of the target, and whether no key was skipped or missing from the backup.
-    private func restore(_ path: String, to named: [Endpoint]) async throws -> (
-        examination: Examination, isComplete: Bool
-    ) {
+    private struct Outcome {
+        /// The examination of the target.
+        let examination: Examination
+        /// Whether no key was skipped or missing from the backup.
+        let isComplete: Bool
+        /// Whether a repair has asked for this restore.
+        let isPartOfRecovery: Bool
+    }
+
+    private func restore(_ path: String, to named: [Endpoint]) async throws -> Outcome {
         do {
             let file = try await loadBackup(at: path)
             defer { withExtendedLifetime(file) {} }
@@ -66,12 +75,17 @@ struct RestoreRun {
             let result = await Task { [self] in try await run(restore, of: path, on: examination) }.result
             await restore.close()
             let isComplete = try result.get()
+            let isPartOfRecovery = BackupRecords().awaitsRestore(path, in: examination)
             if isComplete {
                 BackupRecords().markRestored(path, slots: slots, in: examination)
             } else {
                 BackupRecords().markSkippedKeys(in: path, slots: slots, prefix: unusedPrefix, in: examination)
             }
-            return (examination, isComplete && !file.hasGaps)
+            return Outcome(
+                examination: examination,
+                isComplete: isComplete && !file.hasGaps,
+                isPartOfRecovery: isPartOfRecovery
+            )
         } catch let error as JournalError {
             throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
         } catch let error as RepairError {

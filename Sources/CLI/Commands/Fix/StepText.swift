@@ -85,6 +85,9 @@ enum StepText {
         case .progress(let number, let step, let message):
             return "  \(number - earlierSteps)     \(labels[step.node])   \(message)\n"
         case .needsOption: return ""
+        case .shortfall(let shortfall):
+            let lines = labels.applied(to: shortfall.text(in: language)).split(separator: "\n")
+            return lines.map { detail(String($0).printable) }.joined()
         case .linkPending(let replica):
             let text = language.localized(
                 "\(labels[replica]) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."

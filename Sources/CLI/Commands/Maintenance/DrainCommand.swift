@@ -16,8 +16,8 @@ struct DrainCommand: MaintenanceCommand {
             rcdoctor ok-to-stop before you stop a node. To go back, use rcdoctor fix --undo.
 
             The drained nodes get a lease: until they restart, or for 15 to 20 minutes,
-            other commands count them as stopped. A failover that names one of them ends
-            its lease.
+            other commands count them as stopped, and other hosts and users can't drain
+            them. --release, or a failover that names one of them, ends its lease.
 
             \(exitStatusHelp)
             """

@@ -48,6 +48,7 @@ struct LeaseChange: Sendable {
             ).temporary
         }
         let others = current.leased.subtracting(examination.leasedNodes).subtracting(taken)
+            .union(current.leasedByOthers.intersection(taken))
         guard !others.isEmpty else { return }
         let names = names(others.sorted())
         throw CommandError(
@@ -65,7 +66,10 @@ struct LeaseChange: Sendable {
             )
         }
         if !released.isEmpty { Output.error(language.localized("The lease of \(names(released)) has ended.")) }
-        let failures = await leases.setLeased(true, nodes: taken).sorted { $0.key < $1.key }
+        // Valkey 9.2 rejects the marks above its maxmemory, which a master ignores once it is a replica.
+        let failures = await leases.setLeased(true, nodes: taken).filter { !$1.isOutOfMemory }.sorted {
+            $0.key < $1.key
+        }
         guard let reason = failures.first?.value else { return }
         Output.error(
             language.localized(
@@ -74,6 +78,22 @@ struct LeaseChange: Sendable {
                 the restart. A lease needs the permissions +script|load +script|exists +time. \(reason.description)
                 """
             )
+        )
+    }
+
+    /// Makes this host and user the owner of the leases; call it under the locks, after the last step.
+    ///
+    /// Until then, any host can continue an interrupted drain.
+    func complete() async throws {
+        let failures = await leases.setLeased(true, isOwned: true, nodes: taken)
+        // `apply()` has warned of a server that never accepts marks.
+        guard let (node, error) = failures.filter(\.value.isOutOfMemory).min(by: { $0.key < $1.key }) else { return }
+        throw CommandError(
+            .fixFailed,
+            localized: """
+                \(names([node])) got no lease, so another drain could promote it again. Raise its maxmemory, and repeat \
+                the drain. \(error.description)
+                """
         )
     }
 

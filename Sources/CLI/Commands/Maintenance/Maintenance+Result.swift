@@ -22,7 +22,9 @@ extension Maintenance {
         -> String
     {
         if let next {
-            let state = isHandover ? "" : result(in: examination, style: style)
+            // The result of a rebalance would end with a next step of its own.
+            let hasSummary = if case .rebalance = self { false } else { !isHandover }
+            let state = hasSummary ? result(in: examination, style: style) : ""
             return state + next.text(style, labels: examination.diagnosis.labels)
         }
         switch self {
@@ -77,13 +79,18 @@ extension Maintenance {
 
     /// The result of `spread`, with the remaining findings whose advice recommends that command.
     private func placement(in examination: Examination, style: TerminalStyle) -> String {
-        let leases = examination.leaseNotes(in: style.language).map {
+        let heldBack = examination.notesOnMastersHeldBack(in: style.language)
+        let notes = (heldBack + examination.leaseNotes(in: style.language)).map {
             TerminalText.paragraph(examination.diagnosis.labels.applied(to: $0), indent: 0, width: style.width)
         }
         guard examination.leasedNodes.isEmpty else {
-            return style.localized("The masters are spread over the nodes that have no lease.\n") + leases.joined()
+            return style.localized("The masters are spread over the nodes that have no lease.\n") + notes.joined()
         }
-        return leases.joined() + fullPlacement(in: examination, style: style)
+        guard heldBack.isEmpty else {
+            return style.localized("All servers are running and synced, but the masters are not spread evenly.\n")
+                + notes.joined()
+        }
+        return notes.joined() + fullPlacement(in: examination, style: style)
     }
 
     private func fullPlacement(in examination: Examination, style: TerminalStyle) -> String {

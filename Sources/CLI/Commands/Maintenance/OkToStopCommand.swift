@@ -136,19 +136,3 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
         ]
     }
 }
-
-extension NodeSelection {
-    /// Splits a list at commas; empty names are kept, so that an unset shell variable is an error.
-    private static func names(in argument: String) -> [String] {
-        argument.components(separatedBy: ",").map { $0.trimmingCharacters(in: .whitespaces) }
-    }
-
-    /// Throws a usage error if a name matches no node.
-    init(arguments: [String], in examination: Examination) async throws {
-        do {
-            self = try await NodeSelection(arguments.flatMap(Self.names(in:)), in: examination)
-        } catch let error as PlanningError {
-            throw CommandError(.usage, error.description)
-        }
-    }
-}

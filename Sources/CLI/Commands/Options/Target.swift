@@ -45,7 +45,7 @@ struct Target {
     }
 
     /// One address for each port of `HOST:FIRST-LAST`; any other text as it is.
-    private static func expanded(_ text: String) throws -> [String] {
+    static func expanded(_ text: String) throws -> [String] {
         guard text.contains("-"), !text.contains("/"),
             let match = text.wholeMatch(of: /(.*:)?([0-9]{1,5})-([0-9]{1,5})/),
             let first = Int(match.2), let last = Int(match.3)

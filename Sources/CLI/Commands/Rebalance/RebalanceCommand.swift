@@ -50,7 +50,8 @@ struct RebalanceCommand: MaintenanceCommand {
 
     func validate(operands: [String]) throws {
         if replicas != nil, add.isEmpty { throw CommandError(.usage, "--replicas needs --add") }
-        if let port = add.flatMap({ $0.split(separator: ",") }).first(where: { Int($0) != nil }) {
+        _ = try NodeSelection.names(in: remove)
+        if let port = try NodeSelection.names(in: add).first(where: { Int($0) != nil }) {
             throw CommandError(.usage, "--add needs HOST:PORT instead of \(port)")
         }
         // In a list with spaces, all names but the first would be taken for targets.
@@ -61,8 +62,9 @@ struct RebalanceCommand: MaintenanceCommand {
     }
 
     func prepare(_ scanner: inout ExaminationRun) {
-        let names = (add + remove).flatMap { $0.split(separator: ",") }
-        scanner.prepareForRebalance(by: by, of: names.compactMap { Endpoint(String($0)) })
+        // `validate(operands:)` has reported an invalid name.
+        let names = (try? NodeSelection.names(in: add + remove)) ?? []
+        scanner.prepareForRebalance(by: by, of: names.compactMap { Endpoint($0) })
     }
 
     func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance {
@@ -99,7 +101,7 @@ extension ExaminationRun {
 extension NodeSelection {
     /// Takes an address as it is, so that the plan can say what is wrong with a server that does not respond.
     fileprivate init(adding arguments: [String], in examination: Examination) async throws {
-        let names = arguments.flatMap { $0.split(separator: ",") }.map(String.init)
+        let names = try Self.names(in: arguments)
         let addresses = names.compactMap { Endpoint($0) }
         self =
             addresses.count == names.count

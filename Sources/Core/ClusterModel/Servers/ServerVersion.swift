@@ -62,9 +62,4 @@ extension ServerVersion {
     package var hasDatabasePermissions: Bool { isValkey(atLeast: 90_100) }
 
     func isValkey(atLeast minimum: Int) -> Bool { flavour == .valkey && number >= minimum }
-
-    /// Whether a late bus packet can make the server delete the keys of a newly assigned slot.
-    ///
-    /// Measured with `redis-cli --cluster reshard`: 7.0.15, 7.2.0, 7.2.2 and 7.2.3 lose keys, 7.0.10 and 7.2.4 do not.
-    package var mayDropMigratedSlot: Bool { flavour == .redis && (70_013...70_203).contains(number) }
 }

@@ -31,6 +31,20 @@ extension AccessControl {
         return changes.min { ($0.kind == .unclear ? 1 : 0, $0.user) < ($1.kind == .unclear ? 1 : 0, $1.user) }
     }
 
+    /// Whether a user reaches keys on this server with a password or a key pattern that `other` does not grant.
+    func admits(_ name: String, beyond other: AccessControl) -> Bool {
+        guard let user = users[name], user.isOn, !user.passwords.isEmpty,
+            case let patterns = user.permissions?.keys ?? [], !patterns.isEmpty || user.hasSelectors
+        else { return false }
+        func grantsAsMuch(_ known: User?) -> Bool {
+            guard let known, known.isOn, case let granted = known.permissions?.keys ?? [] else { return false }
+            let takesSamePasswords = known.acceptsAnyPassword || user.passwords.isSubset(of: known.passwords)
+            return takesSamePasswords && (granted.contains("~*") || Set(patterns).isSubset(of: granted))
+        }
+        let anonymous = other.users[Self.defaultUser].flatMap { $0.acceptsAnyPassword ? $0 : nil }
+        return !grantsAsMuch(other.users[name]) && !grantsAsMuch(anonymous)
+    }
+
     private func change(of name: String, from before: User, comparesAllCommands: Bool) -> UserChange.Kind? {
         guard let after = users[name], after.isOn else { return .missing }
         var isUnclear = before.hasSelectors && before.rulesNumber != after.rulesNumber

@@ -74,6 +74,7 @@ extension Copies {
             let replica = node(at: row["peer"])
             copies[row["node"]]?.disconnections[replica] = 0.minus(row["age_seconds"])
         }
+        if !stopped.isEmpty { try addReplicasAhead(db) }
         if !isFileScan, try db.rows("SELECT 1 FROM node WHERE cluster_enabled = 1 LIMIT 1").isEmpty {
             try resolveRolesOfStoppedServers(db)
         }

@@ -52,7 +52,9 @@ package struct DataCopy: Sendable {
         var runID: String?
         var startedAt: Int
         /// The server has synced from a master since startup.
-        var hasSynced: Bool
+        package var hasSynced: Bool
+        /// The server has written its RDB file since startup, or may have.
+        package var mayHaveSaved: Bool
         /// A replica has synced from this server since startup.
         var hasServedSync: Bool
         /// The databases that have keys, by their names in INFO, such as `db0`.
@@ -108,6 +110,8 @@ package struct DataCopy: Sendable {
     var backlogTTL = 3600
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
     var disconnections: [NodeName: Int] = [:]
+    /// The replicas that were connected when a stopped master ended, if its files may lack writes that they have.
+    package internal(set) var replicasAhead: [NodeName] = []
     /// Whether this is a stopped master that the cluster, the Sentinels or the operator have replaced by `master`.
     package internal(set) var wasReplaced = false
     /// Whether a stopped server has no data files, although it should have written some.
@@ -279,6 +283,7 @@ extension DataCopy {
         // INFO and the file are read at different moments of a scan, and a save point may be reached in between.
         if hasSavePoints { return false }
         guard let savedAt, let age = files.rdb?.ageSeconds else { return false }
+        if process?.loaded == .nothing, process?.mayHaveSaved == false { return true }
         let modifiedAt = -age
         let scanDurationSeconds = 30
         return modifiedAt > savedAt.plus(scanDurationSeconds)

@@ -3,7 +3,7 @@ package import Facts
 /// The persistence files of one node, described by their headers, sizes and timestamps.
 package struct DataFiles: Sendable {
     /// The RDB at the beginning of an AOF has 88 to 92 bytes if it holds no key.
-    static let emptyBytes = 95
+    package static let emptyBytes = 95
 
     /// Empty if the node's directory could not be examined.
     package var facts: [DataFileFact] = []
@@ -19,7 +19,7 @@ package struct DataFiles: Sendable {
     /// The parts of the AOF that hold data, in the order in which a server loads them.
     package var aofData: [DataFileFact] { aof.filter { $0.kind != "aof-manifest" } }
 
-    var rdbHasKeys: Bool { rdb.map(Self.hasKeys) ?? false }
+    package var rdbHasKeys: Bool { rdb.map(Self.hasKeys) ?? false }
     /// Whether the server that wrote the RDB file restores its replication offset from it: version 10 came with 7.0.
     var rdbKeepsOffset: Bool { rdb?.rdbVersion.map { $0 >= 10 } == true }
     var aofHasKeys: Bool { aofData.contains(where: Self.hasKeys) }

@@ -71,6 +71,7 @@ struct DatasetReply {
             runID: info["run_id"],
             startedAt: startedAt,
             hasSynced: hasSynced,
+            mayHaveSaved: mayHaveSaved,
             hasServedSync: info.isPositive("sync_full") || info.isPositive("sync_partial_ok"),
             databases: databases,
             libraries: info.integer("number_of_libraries") ?? 0,
@@ -196,6 +197,14 @@ struct DatasetReply {
 
     // MARK: - Times
 
+    private var mayHaveSaved: Bool {
+        // The time of the last save is that of the start until the first save; it survives CONFIG RESETSTAT.
+        let hasLaterSave = lastSaveAt.map { $0 > startedAt.plus(DataCopy.timeTolerance) } ?? true
+        // Before 7.0, nothing tells a save from the fork for a diskless sync.
+        let hasForked = info.integer("rdb_saves").map { $0 > 0 } ?? (info["rdb_last_bgsave_time_sec"] != "-1")
+        return hasLaterSave || hasForked || ["save", "debug"].contains { statistics(of: $0) != nil }
+    }
+
     /// The latest time at which the data may have changed; nil if unknown, or if it may change at any time.
     var changedAt: Int? {
         // A replica has received no writes since its link went down.
@@ -215,7 +224,10 @@ struct DatasetReply {
 
     /// When the server last wrote its RDB file, or else started; nil if a sync or a running save may have replaced it.
     var savedAt: Int? {
-        guard !wasReplica, info["rdb_bgsave_in_progress"] == "0" else { return nil }
+        !wasReplica && info["rdb_bgsave_in_progress"] == "0" ? lastSaveAt : nil
+    }
+
+    private var lastSaveAt: Int? {
         guard let lastSaveSeconds = info.integer("rdb_last_save_time"),
             let serverMicroseconds = info.integer("server_time_usec")
         else { return nil }

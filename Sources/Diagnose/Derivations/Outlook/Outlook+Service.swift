@@ -8,14 +8,19 @@ extension Outlook {
     ///
     /// - Parameter replicaCount: how many replicas would follow `new`.
     func service(after old: ModelledServer, by new: ModelledServer, replicaCount: Int) -> [Concern] {
+        let concerns = admission(after: old, by: new)
+        return new.isSentinel ? concerns : concerns + writes(after: old, by: new, replicaCount: replicaCount)
+    }
+
+    /// Whether the clients of `old` could connect to `new`, authenticate, and find their databases and commands.
+    func admission(after old: ModelledServer, by new: ModelledServer) -> [Concern] {
         var concerns = [userConcern(from: old, to: new)].compactMap(\.self)
         guard !new.isSentinel else { return concerns }
-        func add(_ obstacle: OutlookObstacle, by setting: String) {
-            concerns.append(Concern(obstacle: obstacle, node: new.name, setting: setting, value: new[setting]))
-        }
 
         let hasNetworkClients = old.hasNetworkAddress || network.serversWithNetworkClients.contains(old.name)
-        if new.isProtected, !old.isProtected, hasNetworkClients { add(.protectedMode, by: "protected-mode") }
+        if new.isProtected, !old.isProtected, hasNetworkClients {
+            concerns.append(Concern(obstacle: .protectedMode, node: new.name, setting: "protected-mode", value: "yes"))
+        }
         if let limit = new["maxclients"].flatMap({ Int($0) }) ?? new.status.maxClients, limit < old.status.clients ?? 0
         {
             concerns.append(
@@ -32,6 +37,14 @@ extension Outlook {
         }
         if new.version == old.version, let count = new.commandCount, count < old.commandCount ?? 0 {
             concerns.append(Concern(gap: .untestedSetting, node: new.name, setting: "rename-command"))
+        }
+        return concerns
+    }
+
+    private func writes(after old: ModelledServer, by new: ModelledServer, replicaCount: Int) -> [Concern] {
+        var concerns: [Concern] = []
+        func add(_ obstacle: OutlookObstacle, by setting: String) {
+            concerns.append(Concern(obstacle: obstacle, node: new.name, setting: setting, value: new[setting]))
         }
 
         let memoryLimit = "\(new.status.memoryLimit)"

@@ -1,4 +1,4 @@
-package import ClusterModel
+import ClusterModel
 import Facts
 package import GRDB
 
@@ -96,12 +96,6 @@ package struct Outlook: Sendable {
                 mitigated: $0.isMitigated
             )
         }
-    }
-
-    /// The ACL user of a master whose clients could be refused by this replica; nil if there is none, or if unknown.
-    package func differingUser(of replica: NodeName, from master: NodeName) -> String? {
-        guard let old = servers[master], let new = servers[replica] else { return nil }
-        return userConcern(from: old, to: new)?.value
     }
 }
 

@@ -95,6 +95,9 @@ package struct HTMLReport {
         guard let step = report.recommendedStep(in: language) else { return "" }
         var text = language.localized("Next step: ") + report.labels.applied(to: step.text)
         if let command = step.command { text += "\n  " + command }
+        if let second = step.alternative {
+            text += "\n\(report.labels.applied(to: second.precondition))\n  \(second.command)"
+        }
         // Indented lines are commands; consecutive ones share a block, because a command may span several lines.
         var lines = text.split(separator: "\n")[...]
         var html = ""

@@ -45,9 +45,13 @@ package enum JSONReport {
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }
         if let next = report.requiredStep(in: report.language) {
-            document["next"] = [
+            var step: [String: JSONValue] = [
                 "precondition": .string(next.text), "command": .string(next.command ?? report.repairCommand),
             ]
+            step["alternative"] = next.alternative.map {
+                ["precondition": .string($0.precondition), "command": .string($0.command)]
+            }
+            document["next"] = .object(step)
         }
         if !report.recentProblems.isEmpty { document["lately"] = .array(report.recentProblems.map(recentProblem)) }
         if let capture = report.capture { document["capture"] = capture.json }

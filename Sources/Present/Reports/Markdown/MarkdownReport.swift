@@ -120,7 +120,10 @@ package struct MarkdownReport {
         // The lines after the first may contain commands.
         let lines = report.labels.applied(to: step.text).split(separator: "\n").map(String.init)
         let rest = lines.dropFirst() + [step.command].compactMap(\.self)
+        let second = step.alternative.map {
+            [Markdown.escaped(report.labels.applied(to: $0.precondition)), Markdown.code($0.command)]
+        }
         return ["## \(language.localized("Next step"))"] + lines.prefix(1).map(Markdown.escaped)
-            + (rest.isEmpty ? [] : [Markdown.code(rest.joined(separator: "\n"))])
+            + (rest.isEmpty ? [] : [Markdown.code(rest.joined(separator: "\n"))]) + (second ?? [])
     }
 }

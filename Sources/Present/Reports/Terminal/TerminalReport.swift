@@ -260,6 +260,10 @@ extension NextStep {
     package func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
         let lead = style.localized("Next step: ")
         let paragraph = TerminalText.paragraph(lead + labels.applied(to: text), indent: 2, width: style.width)
-        return "\n" + paragraph.dropFirst(2) + (command.map { "    \($0.printable)\n" } ?? "")
+        let second = alternative.map {
+            TerminalText.paragraph(labels.applied(to: $0.precondition), indent: 2, width: style.width)
+                + "    \($0.command.printable)\n"
+        }
+        return "\n" + paragraph.dropFirst(2) + (command.map { "    \($0.printable)\n" } ?? "") + (second ?? "")
     }
 }

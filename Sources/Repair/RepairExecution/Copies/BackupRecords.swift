@@ -70,18 +70,29 @@ package struct BackupRecords: Sendable {
         update(location, slots: slots, in: examination) { $0.prefixForSkippedKeys = prefix }
     }
 
+    /// Whether a repair has made this backup, and its keys have not been restored yet.
+    package func awaitsRestore(_ location: String, in examination: Examination) -> Bool {
+        records(of: location, in: examination).contains { !$0.record.isRestored }
+    }
+
+    private func records(of location: String, in examination: Examination) -> [(path: String, record: BackupRecord)] {
+        let files = FileTree()
+        return all.filter { _, record in
+            let backup = record.backup
+            // The operator may have named the backup by another path, or on its own host.
+            let isNamed = backup.location == location || files.identity(backup.path) == files.identity(location)
+            return isNamed && record.belongs(to: examination)
+        }
+    }
+
     private func update(
         _ location: String,
         slots: SlotSet?,
         in examination: Examination,
         change: (inout BackupRecord) -> Void
     ) {
-        let files = FileTree()
-        for (path, var record) in all where record.belongs(to: examination) {
-            let backup = record.backup
-            // The operator may have named the backup by another path, or on its own host.
-            let isNamed = backup.location == location || files.identity(backup.path) == files.identity(location)
-            guard isNamed, (backup.slots ?? .all).subtracting(slots ?? .all).isEmpty else { continue }
+        for (path, var record) in records(of: location, in: examination) {
+            guard (record.backup.slots ?? .all).subtracting(slots ?? .all).isEmpty else { continue }
             change(&record)
             write(record, to: path)
         }

@@ -66,7 +66,7 @@ struct StepBackups: Sendable {
             guard error.isAboutForeignSlots, copy.process?.isMaster == false, hosts.canAccessHost(of: copy.node) else {
                 throw error
             }
-            try await saveSnapshot(on: copy.node)
+            try await DataFileWriter(node: copy.node, connections: connections).write(.rdb)
             return try await saveFiles(of: copy, number: number)
         }
     }
@@ -74,24 +74,6 @@ struct StepBackups: Sendable {
     private func saveFiles(of copy: DataCopy, number: Int) async throws(RepairError) -> SavedBackup {
         let name = journal.copyName(step: number, node: copy.node)
         return try await connections.save(copy, as: name, executable: hosts.executable(of: copy.node))
-    }
-
-    /// Makes a node write its RDB file, and waits for that.
-    private func saveSnapshot(on node: NodeName) async throws(RepairError) {
-        let command = RESPCommand("BGSAVE")
-        if let error = try await connections.send(command, to: node, lane: .backup).error {
-            throw .node(.rejected(node, command: command.name, reply: error))
-        }
-        while !Task.isCancelled {
-            let reply = try await connections.send(RESPCommand("INFO", "persistence"), to: node, lane: .backup)
-            let info = InfoText(reply.string ?? "")
-            if info["rdb_bgsave_in_progress"] != "1" {
-                guard info["rdb_last_bgsave_status"] == "ok" else { throw .backup(.snapshotFailed(node)) }
-                return
-            }
-            await connections.clock.wait(for: .milliseconds(100))
-        }
-        throw .interrupted
     }
 
     /// The slots whose keys may have left the node's shard: those of other shards, and those that it is migrating.

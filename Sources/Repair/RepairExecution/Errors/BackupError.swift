@@ -1,6 +1,7 @@
 package import ClusterModel
 import Localization
 import Platform
+package import RepairPlanning
 import Rules
 
 /// A backup could not be saved or restored.
@@ -20,7 +21,7 @@ package enum BackupError: Error {
     case keysNotListed(NodeName)
     case hiddenKeys(NodeName, count: Int)
     case keysInForeignSlot(NodeName)
-    case snapshotFailed(NodeName)
+    case writeFailed(NodeName, file: DataFile)
     case dataFilesNotFound
     case failed(NodeName, cause: RepairError)
     case syncedMeanwhile(NodeName)
@@ -65,8 +66,8 @@ extension BackupError: CustomStringConvertible {
         case .keysInForeignSlot(let node):
             "\(node) has keys in a slot that its shard does not own, and does not serve them. For a replica, add "
                 + "--ssh, so that rcdoctor can back up its RDB file instead"
-        case .snapshotFailed(let node):
-            "BGSAVE failed on \(node). Its log has the reason"
+        case .writeFailed(let node, let file):
+            "\(node) could not write its \(file == .rdb ? "RDB file" : "AOF"). Its log has the reason"
         case .dataFilesNotFound:
             "the data files could not be located"
         case .failed(let node, let cause):

@@ -1,6 +1,7 @@
 package import ClusterModel
 import Localization
 package import RESP
+package import RepairPlanning
 
 /// Slots or keys could not be migrated.
 package enum MigrationError: Error {
@@ -10,7 +11,10 @@ package enum MigrationError: Error {
     case keysNotListed(source: NodeName, reply: RESPValue)
     case keysNotMeasured(source: NodeName, cause: RepairError)
     case keyRejected(source: NodeName, target: NodeName, bytes: Int, reply: RESPServerError)
-    case keyTooLarge(source: NodeName, bytes: Int, neededNodeTimeout: Duration)
+    case keyTooLarge(OversizedKey)
+    case missingDatabase(Int, target: NodeName, reply: RESPServerError)
+    /// A planned migration has stopped between two windows, so no slot is open.
+    case replicasBehind([NodeName], target: NodeName)
     case interrupted(doneSlots: Int, totalSlots: Int, openSlots: Int)
     case ownerChanged(slots: SlotSet, source: NodeName, target: NodeName)
     case slotNotEmpty(slot: Int, source: NodeName, keys: Int)
@@ -42,10 +46,13 @@ extension MigrationError: CustomStringConvertible {
             "\(source) could not move a key to \(target): \(reply). "
                 + Self.sizeHint(bytes: bytes, target: target, reply: reply)
                 + "To finish the migration, run rcdoctor fix again or use --resume"
-        case .keyTooLarge(let source, let bytes, let timeout):
-            "\(source) has a key of about \(bytes >> 20) MiB, and could be failed over while MIGRATE blocks it. Raise "
-                + "cluster-node-timeout to \((timeout.components.seconds + 1) * 1000) with rcdoctor set, then run "
-                + "rcdoctor fix again"
+        case .keyTooLarge(let key):
+            key.description
+        case .missingDatabase(let database, let target, let reply):
+            "\(target) can't take the keys of database \(database): \(reply)"
+        case .replicasBehind(let replicas, let target):
+            "the migration has stopped, because the replica \(replicas.joined(separator: ", ")) does not keep up with "
+                + "\(target), and a failover would lose the keys that it lacks. Repair that replication link first"
         case .interrupted(let doneSlots, let totalSlots, let openSlots):
             "interrupted: \(doneSlots) of \(totalSlots) slots are done, and " + Self.state(ofOpenSlots: openSlots)
         case .ownerChanged(let slots, let source, let target):

@@ -1,3 +1,5 @@
+import RESP
+
 /// Why a step, an undo or a restore has failed, by subject.
 ///
 /// Decisions match on the cases. The description is only printed or journalled.
@@ -16,6 +18,11 @@ package indirect enum RepairError: Error {
     /// A check has failed, and rcdoctor has tried to revert the step.
     case rolledBack(CheckError, Rollback)
     case interrupted
+
+    /// Whether a server has rejected a command because it is above its maxmemory.
+    package var isOutOfMemory: Bool {
+        if case .node(.rejected(_, _, let reply)) = self { reply.code == "OOM" } else { false }
+    }
 
     /// Whether something may have changed despite the failure, so that no further step may run.
     var mayHaveSideEffects: Bool {

@@ -1,5 +1,7 @@
 package import ClusterModel
 package import Examination
+import Facts
+import Hosts
 package import Nodes
 import Platform
 package import RepairPlanning
@@ -13,7 +15,12 @@ struct FileModes: Sendable {
         let path: String
         /// The output of `ShellCommand.mode(of:)`.
         let mode: String
+        /// The process ID of the server on its host.
+        let pid: Int?
     }
+
+    private static let modeOfNewFiles = 0o644
+    private static let usualUmask = 0o022
 
     /// False if a file was not read, or its mode can't be restored.
     private(set) var isComplete: Bool
@@ -22,18 +29,37 @@ struct FileModes: Sendable {
     private let connections: RepairConnections
 
     /// Reads the modes of the files that the action of a verdict replaces.
-    init(for verdict: Gate.Verdict, connections: RepairConnections) async {
+    init(for verdict: Gate.Verdict, hosts: HostSample, connections: RepairConnections) async {
         self.connections = connections
         isComplete = !verdict.mayChangeFileMode
         for file in verdict.rewrittenFiles {
             do {
                 let mode = try await connections.shell(at: file.node).run(.mode(of: file.path))
-                files.append(File(node: file.node, path: file.path, mode: mode))
+                files.append(File(node: file.node, path: file.path, mode: mode, pid: hosts.process(of: file.node)?.pid))
             } catch {
                 isComplete = false
                 failures.append((file, error))
             }
         }
+    }
+
+    /// Whether a server's own rewrite would let further users read its file.
+    func wouldBeWidened() async -> Bool {
+        let readableByOthers = 0o044
+        for file in files {
+            guard let mode = file.mode.split(separator: ":").last.flatMap({ Int($0, radix: 8) }),
+                mode & readableByOthers != readableByOthers
+            else { continue }
+            let newMode = await Self.modeOfNewFiles & ~(umask(of: file) ?? Self.usualUmask)
+            if newMode & ~mode & readableByOthers != 0 { return true }
+        }
+        return false
+    }
+
+    private func umask(of file: File) async -> Int? {
+        guard let pid = file.pid, let text = try? await connections.shell(at: file.node).run(.umask(ofProcess: pid))
+        else { return nil }
+        return Int(text, radix: 8)
     }
 
     /// Names the files that were read, and whose modes can't be restored.
@@ -74,7 +100,7 @@ extension RepairPlan {
         let connections = RepairConnections(access: access, examination: examination)
         var nodes: [NodeName] = []
         for step in rewrites.compactMap(\.first) {
-            let modes = await FileModes(for: gate.evaluate(step), connections: connections)
+            let modes = await FileModes(for: gate.evaluate(step), hosts: examination.hosts, connections: connections)
             if !modes.isComplete { nodes.append(step.node) }
         }
         return nodes.withoutDuplicates.sorted()

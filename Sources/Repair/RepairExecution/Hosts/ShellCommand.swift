@@ -34,6 +34,9 @@ struct ShellCommand: ShellCall {
     /// Prints the user ID of a file's owner and its octal mode, as `UID:MODE`; fails if it could not be restored.
     static func mode(of file: String) -> ShellCommand { ShellCommand("r_mode", file) }
 
+    /// Prints the umask of a process, in octal.
+    static func umask(ofProcess pid: Int) -> ShellCommand { ShellCommand("r_umask", String(pid)) }
+
     /// Restores what `mode(of:)` has printed; if the file has another owner now, permissions are only removed.
     static func restoreMode(_ mode: String, of file: String) -> ShellCommand { ShellCommand("r_chmod", file, mode) }
 

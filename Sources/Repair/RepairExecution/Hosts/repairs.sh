@@ -208,6 +208,12 @@ r_mode() (
     echo "$now"
 )
 
+# r_umask PID
+# Prints the umask of a process, in octal.
+r_umask() {
+    sed -n 's/^Umask:[[:space:]]*//p' "/proc/$1/status"
+}
+
 # r_chmod PATH UID:MODE
 # Restores a mode. If the file has another owner now, permissions are only removed.
 r_chmod() (

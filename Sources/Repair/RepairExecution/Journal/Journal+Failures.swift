@@ -28,8 +28,9 @@ extension Journal {
             guard let entries = try? journal.entries() else { continue }
             let cluster = ClusterIdentity(targets: [], members: entries.first?.members ?? [])
             if cluster.isReplaced(in: examination) { continue }
-            // The missing writes may have been the reason, which no finding shows.
-            if entries.first?.request == restoreRequest { failures.removeAll { $0.cause == nil } }
+            // A later request that has succeeded may have removed a reason that no finding shows.
+            let hasChanged = entries.first?.request == restoreRequest || entries.contains { $0.event == .verified }
+            if hasChanged, entries.allSatisfy({ $0.failure == nil }) { failures.removeAll { $0.cause == nil } }
             for entry in entries {
                 if let failure = entry.failure { failures.insert(failure, at: 0) }
                 if entry.event == .verified { failures.removeAll { $0.node == entry.node && $0.command == entry.run } }

@@ -1,4 +1,6 @@
 import ClusterModel
+import Foundation
+import Platform
 import RESP
 
 /// The record of one node's lease in the script cache of a server.
@@ -8,8 +10,23 @@ import RESP
 /// and a period of the server's own clock, so it expires by itself, and means nothing on a replica that receives it
 /// (Redis 6.2 replicates SCRIPT LOAD). Servers evict only the scripts of EVAL.
 ///
-/// A single script can't be removed. The marks of a period are therefore numbered, and an odd count is a lease.
+/// A single script can't be removed. The marks of a period are therefore numbered, and an odd count is a lease. A
+/// drain that has finished adds two marks for that count: one shows that the lease has an owner, and one names it.
 struct LeaseMarks: Sendable {
+    enum State {
+        case free
+        /// The drain is unfinished, or is that of this host and user.
+        case leased
+        case leasedByOther
+    }
+
+    /// The host and the state directory from which this process runs; nothing in a loop of commands shows more.
+    private static let owner: String = {
+        let bootID = (try? String(contentsOfFile: "/proc/sys/kernel/random/boot_id", encoding: .utf8)) ?? ""
+        let hostName = (try? String(contentsOfFile: "/proc/sys/kernel/hostname", encoding: .utf8)) ?? ""
+        return SHA1.hex([bootID, hostName, StateDirectory.url()?.path ?? ""].joined(separator: " ").utf8)
+    }()
+
     private static let periodSeconds = 300
     /// The current period and three more, so that a lease lasts for 15 to 20 minutes.
     private static let periodCount = 4
@@ -26,21 +43,31 @@ struct LeaseMarks: Sendable {
     let store: NodeName
     let storeRunID: String
 
-    func isLeased(over connections: RepairConnections) async throws(RepairError) -> Bool {
+    func state(over connections: RepairConnections) async throws(RepairError) -> State {
         let period = try await currentPeriod(over: connections)
-        return try await !count(in: period, over: connections).isMultiple(of: 2)
+        let count = try await count(in: period, over: connections)
+        if count.isMultiple(of: 2) { return .free }
+        let found = try await exist(ownerMarks(count, in: period), over: connections)
+        return found == [true, false] ? .leasedByOther : .leased
     }
 
     /// Begins, renews or ends the lease; call it under the `ClusterLock`.
-    func setLeased(_ isLeased: Bool, over connections: RepairConnections) async throws(RepairError) {
+    ///
+    /// - Parameter isOwned: whether no other host or user may drain the node until the lease ends.
+    func setLeased(_ isLeased: Bool, isOwned: Bool, over connections: RepairConnections) async throws(RepairError) {
         let first = try await currentPeriod(over: connections)
-        var commands: [RESPCommand] = []
+        var marks: [String] = []
         for period in first..<first + Self.periodCount {
-            let count = try await count(in: period, over: connections)
-            guard count.isMultiple(of: 2) == isLeased else { continue }
-            commands.append(RESPCommand("SCRIPT", "LOAD", .text(mark(count, in: period))))
+            var count = try await count(in: period, over: connections)
+            if count.isMultiple(of: 2) == isLeased {
+                marks.append(mark(count, in: period))
+                count += 1
+            }
+            // The name comes first, so that the owner is never locked out.
+            if isOwned { marks += ownerMarks(count, in: period).reversed() }
         }
-        guard !commands.isEmpty else { return }
+        guard !marks.isEmpty else { return }
+        let commands = marks.map { RESPCommand("SCRIPT", "LOAD", .text($0)) }
         let replies = try await connections.sendAll(commands, to: store, within: Self.timeout)
         if let error = replies.compactMap(\.error).first {
             throw .node(.rejected(store, command: "SCRIPT LOAD", reply: error))
@@ -51,17 +78,26 @@ struct LeaseMarks: Sendable {
         "-- rcdoctor lease \(runID) \(storeRunID) \(period) \(number)"
     }
 
+    private func ownerMarks(_ count: Int, in period: Int) -> [String] {
+        let owned = mark(count, in: period) + " owned"
+        return [owned, "\(owned) by \(Self.owner)"]
+    }
+
     private func count(in period: Int, over connections: RepairConnections) async throws(RepairError) -> Int {
         for first in stride(from: 0, to: Self.markLimit, by: Self.marksPerQuery) {
-            let names = (first..<first + Self.marksPerQuery).map { SHA1.hex(mark($0, in: period).utf8) }
-            let query = RESPCommand("SCRIPT", arguments: ["EXISTS"] + names.map { .text($0) })
-            let reply = try await connections.send(query, to: store, within: Self.timeout)
-            guard let found = reply.array else {
-                throw .node(.queryFailed(store, command: "SCRIPT EXISTS", reply: reply.error))
-            }
-            if let missing = found.firstIndex(where: { $0.integer != 1 }) { return first + missing }
+            let marks = (first..<first + Self.marksPerQuery).map { mark($0, in: period) }
+            if let missing = try await exist(marks, over: connections).firstIndex(of: false) { return first + missing }
         }
         throw .node(.oversizedReply(store))
+    }
+
+    private func exist(_ marks: [String], over connections: RepairConnections) async throws(RepairError) -> [Bool] {
+        let query = RESPCommand("SCRIPT", arguments: ["EXISTS"] + marks.map { .text(SHA1.hex($0.utf8)) })
+        let reply = try await connections.send(query, to: store, within: Self.timeout)
+        guard let found = reply.array else {
+            throw .node(.queryFailed(store, command: "SCRIPT EXISTS", reply: reply.error))
+        }
+        return found.map { $0.integer == 1 }
     }
 
     private func currentPeriod(over connections: RepairConnections) async throws(RepairError) -> Int {

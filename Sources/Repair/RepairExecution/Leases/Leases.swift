@@ -8,6 +8,8 @@ import Samples
 package struct Leases: Sendable {
     package struct Reading: Sendable {
         package var leased: Set<NodeName> = []
+        /// Those of `leased` for which a drain from another host or user has finished.
+        package var leasedByOthers: Set<NodeName> = []
         /// The servers that have refused the query.
         package var refusing: Set<NodeName> = []
         /// The servers that have not replied.
@@ -42,30 +44,36 @@ package struct Leases: Sendable {
 
     /// Leases or releases the running ones among these nodes; call it under the `ClusterLock`.
     ///
+    /// - Parameter isOwned: see `LeaseMarks.setLeased`.
     /// - Returns: for each node that could not be changed, the reason.
-    package func setLeased(_ isLeased: Bool, nodes: [NodeName]) async -> [NodeName: RepairError] {
+    package func setLeased(_ isLeased: Bool, isOwned: Bool = false, nodes: [NodeName]) async -> [NodeName: RepairError]
+    {
         let results = await onEachStore(marks.filter { nodes.contains($0.node) }) {
             marks,
             connections throws(RepairError) in
-            try await marks.setLeased(isLeased, over: connections)
-            return true
+            try await marks.setLeased(isLeased, isOwned: isOwned, over: connections)
+            return isLeased ? .leased : .free
         }
         var failures: [NodeName: RepairError] = [:]
         for (marks, result) in results {
             if case .failure(let error) = result { failures[marks.node] = error }
         }
+        // One mark is enough for the lease of a Sentinel, but it ends only with the last one.
+        for case (let marks, .success(.leased)) in results { failures[marks.node] = nil }
         return failures
     }
 
     private func read(_ marks: [LeaseMarks]) async -> Reading {
         var reading = Reading()
         let results = await onEachStore(marks) { marks, connections throws(RepairError) in
-            try await marks.isLeased(over: connections)
+            try await marks.state(over: connections)
         }
         for (marks, result) in results {
             switch result {
-            case .success(true): reading.leased.insert(marks.node)
-            case .success(false): break
+            case .success(.free): break
+            case .success(let state):
+                reading.leased.insert(marks.node)
+                if state == .leasedByOther { reading.leasedByOthers.insert(marks.node) }
             case .failure(.node(.queryFailed)): reading.refusing.insert(marks.store)
             case .failure: reading.silent.insert(marks.store)
             }
@@ -75,11 +83,11 @@ package struct Leases: Sendable {
 
     private func onEachStore(
         _ marks: [LeaseMarks],
-        work: @escaping @Sendable (LeaseMarks, RepairConnections) async throws(RepairError) -> Bool
-    ) async -> [(LeaseMarks, Result<Bool, RepairError>)] {
+        work: @escaping @Sendable (LeaseMarks, RepairConnections) async throws(RepairError) -> LeaseMarks.State
+    ) async -> [(LeaseMarks, Result<LeaseMarks.State, RepairError>)] {
         guard !marks.isEmpty else { return [] }
         let connections = RepairConnections(access: access, examination: examination)
-        var results: [(LeaseMarks, Result<Bool, RepairError>)] = []
+        var results: [(LeaseMarks, Result<LeaseMarks.State, RepairError>)] = []
         for start in stride(from: 0, to: marks.count, by: access.maxConnections) {
             results += await Array(marks.dropFirst(start).prefix(access.maxConnections)).concurrentMap { marks in
                 do throws(RepairError) {

@@ -28,16 +28,19 @@ struct ActionRunner: Sendable {
         -> Result<Effect, RepairError>
     {
         if let entries = step.parameters.fileRewrite?.writes {
-            return try await runOnHost(step, number: number) { () throws(RepairError) in
+            return try await runJournaled(step, number: number) { () throws(RepairError) in
                 let writer = EntryWriter(node: step.node, connections: connections)
-                try await writer.save(entries, backupSuffix: journal.backupSuffix(step: number))
+                let suffix = journal.backupSuffix(step: number)
+                if step.action == .saveUsers { return try await writer.saveACLFile(backupSuffix: suffix) }
+                try await writer.save(entries, backupSuffix: suffix)
             }
         }
         return switch step.action {
         case .saveCopy: try await confirmBackup(step, number: number)
         case .move(let move): try await migrate(move, of: step, number: number, report: report)
+        case .saveKeys, .clearFile: try await writeDataFile(of: step, number: number)
         case .onHost(let planned):
-            try await runOnHost(step, number: number) { () throws(RepairError) in
+            try await runJournaled(step, number: number) { () throws(RepairError) in
                 try await connections.execute(
                     planned.withBackup(suffix: journal.backupSuffix(step: number)),
                     at: step.node
@@ -77,22 +80,49 @@ struct ActionRunner: Sendable {
         async throws -> Result<Effect, RepairError>
     {
         try journal.append(.begin, for: step, number: number)
-        let migrator = SlotMigrator(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
-            progress in
-            report(.progress(number: number, step, progress))
-        }
-        let mergedKeys: Int
+        let suspects = SuspectKeys(of: move, connections: connections)
+        await suspects.begin()
+        let migrator = SlotMigrator(
+            connections: connections,
+            move: move,
+            keepsDuplicates: options.keepsDuplicates,
+            isPlanned: step.parameters.isPlannedMove,
+            suspect: suspects.add,
+            report: { report(.progress(number: number, step, $0)) }
+        )
+        let result: Result<Int, RepairError>
         do throws(RepairError) {
-            mergedKeys = try await migrator.run()
+            result = .success(try await migrator.run())
         } catch {
+            result = .failure(error)
+        }
+        for shortfall in await suspects.shortfalls() { report(.shortfall(shortfall)) }
+        switch result {
+        case .success(let mergedKeys):
+            do throws(RepairError) {
+                try await DataFileWriter(node: move.target.node, connections: connections).awaitAppends()
+            } catch {
+                report(.shortfall(.unwrittenAOF(move.target.node, cause: error)))
+            }
+            try journal.append(.done, for: step, number: number)
+            return .success(Effect(mergedKeys: mergedKeys))
+        case .failure(let error):
+            // The state is known, so the keys that have moved can still be saved.
+            if case .migration(.replicasBehind) = error { return .failure(error) }
             if case .duplicates(.renamable) = error { report(.needsOption(.keepBoth)) }
             return .failure(.migration(.stopped(cause: error)))
         }
-        try journal.append(.done, for: step, number: number)
-        return .success(Effect(mergedKeys: mergedKeys))
     }
 
-    private func runOnHost(_ step: RepairStep, number: Int, work: () async throws(RepairError) -> Void) async throws
+    private func writeDataFile(of step: RepairStep, number: Int) async throws -> Result<Effect, RepairError> {
+        let writer = DataFileWriter(node: step.node, connections: connections)
+        return try await runJournaled(step, number: number) { () throws(RepairError) in
+            guard case .clearFile(let file) = step.action else { return try await writer.saveChanges() }
+            try await writer.write(file)
+        }
+    }
+
+    private func runJournaled(_ step: RepairStep, number: Int, work: () async throws(RepairError) -> Void) async throws
         -> Result<Effect, RepairError>
     {
         try journal.append(.begin, for: step, number: number)

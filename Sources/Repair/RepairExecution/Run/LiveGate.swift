@@ -31,7 +31,7 @@ actor LiveGate {
 
     /// Reads the modes of the files that an action is about to replace.
     func fileModes(before action: Action, on node: NodeName) async -> FileModes {
-        await FileModes(for: gate.evaluate(action, on: node), connections: connections)
+        await FileModes(for: gate.evaluate(action, on: node), hosts: hosts, connections: connections)
     }
 
     /// Queries the nodes that a step affects, counts the keys in its slots, and returns the gate's new verdict.
@@ -64,20 +64,25 @@ actor LiveGate {
 
     /// Reads the file that CONFIG REWRITE or ACL SAVE is about to replace, and compares it with the running server.
     ///
-    /// - Returns: false to skip the command, if the file has pending edits and already contains the repair's changes.
+    /// - Returns: the entries that the command would change; nil to skip the command, if the file has pending edits
+    ///   and already contains the repair's changes.
     /// - Throws: if the command is needed and would erase pending edits, or the file can no longer be read.
-    func permitsRewrite(by action: Action, on node: NodeName, planned: FileRewrite) async throws(RepairError) -> Bool {
+    func entriesToSave(by action: Action, on node: NodeName, planned: FileRewrite) async throws(RepairError)
+        -> [ConfigEntry]?
+    {
         if action == .rewriteConfig { try await awaitFirstAOF(of: node) }
         guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
-            guard planned.wasRead else { return true }
+            guard planned.wasRead else { return planned.changes }
             throw .edits(.fileNotRead(node, action: action))
         }
-        guard let objection = edits.objection(to: action, on: node, permitting: planned) else { return true }
+        guard let objection = edits.objection(to: action, on: node, permitting: planned) else {
+            return edits.differingEntries(of: node, for: action).union(planned.changes).sorted()
+        }
         guard edits.hasPersisted(planned.changes, on: node, for: action) else {
             throw .edits(.wouldBeErased(objection))
         }
         Warnings.report((edits.objection(to: action, on: node, permitting: .nothing) ?? objection).description)
-        return false
+        return nil
     }
 
     /// Waits until the `appendonly` of a server may be persisted; throws if its first AOF rewrite fails.

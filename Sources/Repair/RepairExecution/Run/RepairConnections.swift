@@ -28,7 +28,9 @@ actor RepairConnections {
         @Sendable (ClusterAccess, Endpoint, _ deadline: ContinuousClock.Instant) async throws -> any RepairConnection
 
     /// What a connection of a node is for.
-    enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup, standIn }
+    enum Lane: Hashable {
+        case main, survey, handOver, lock, vitalSigns, login, gate, backup, standIn, replicas, clients
+    }
 
     private struct ConnectionKey: Hashable {
         let node: NodeName
@@ -48,6 +50,8 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [NodeName: Endpoint]
+    /// The nodes that have responded to the scan, by their IDs.
+    let names: [NodeID: NodeName]
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
     /// The versions of the nodes that have responded to the scan.
@@ -77,6 +81,7 @@ actor RepairConnections {
         nodesOnThisHost = examination.hosts.localNodes
         let nodes = examination.sample.nodes
         func numbers(_ setting: String) -> [Int] { nodes.compactMap { $0.config?[setting]?.text.flatMap { Int($0) } } }
+        names = nodes.reduce(into: [:]) { names, node in if let id = node.id { names[id] = node.name } }
         versions = nodes.reduce(into: [:]) { $0[$1.name] = $1.info.flatMap(ServerVersion.init(info:)) }
         nodeTimeout = .milliseconds(numbers("cluster-node-timeout").min() ?? 15_000)
         manualFailoverTimeout = .milliseconds(numbers("cluster-manual-failover-timeout").max() ?? 5_000)
@@ -261,8 +266,8 @@ actor RepairConnections {
         let node = key.node
         guard let endpoint = endpoints[node] ?? node.endpoint else { throw RepairError.node(.notAnAddress(node)) }
         var access = access
-        // A backup reads entire values, and the lock reads CLIENT LIST, which is huge during a connection leak.
-        let mayGetHugeReplies = key.lane == .backup || key.lane == .lock
+        // A backup reads entire values, and CLIENT LIST is huge during a connection leak.
+        let mayGetHugeReplies = [.backup, .lock, .clients].contains(key.lane)
         if mayGetHugeReplies { access.options.limits = .server }
         let connection = try await connect(access, endpoint, deadline)
         do {

@@ -20,6 +20,8 @@ package struct RepairExecutor: Sendable {
         /// The step is skipped because the operator has not consented to the rewrite of an unread file.
         case notSaved(number: Int, RepairStep)
         case saved(number: Int, SavedBackup)
+        /// The plan goes on, but the request can't end with success.
+        case shortfall(Shortfall)
         /// The step has stopped, and can be finished with this command-line option.
         case needsOption(RepairOptions.Name)
         /// Progress of a long step.
@@ -116,9 +118,11 @@ package struct RepairExecutor: Sendable {
         -> Outcome
     {
         let started = clock.now
+        var step = step
+        var changedEntries: [ConfigEntry] = []
         switch await preconditions.decideOnRewrite(by: step) {
-        case .proceed:
-            break
+        case .proceed(let entries):
+            changedEntries = entries
         case .skip:
             try journal.append(.dropped, for: step, number: number)
             report(.dropped(number: number, step))
@@ -136,6 +140,11 @@ package struct RepairExecutor: Sendable {
             return .done
         }
         fileModes.warnOfFailures()
+        if step.action.rewritesFile, step.parameters.fileRewrite?.writes == nil, await fileModes.wouldBeWidened() {
+            // Restoring the mode would leave a moment in which any user can open the file.
+            step.parameters.fileRewrite = step.parameters.fileRewrite ?? .nothing
+            step.parameters.fileRewrite?.writes = changedEntries
+        }
         let savesUnreadFile = step.action.rewritesFile && !fileModes.isComplete
         let saveMarks = savesUnreadFile ? await SaveMarks(of: step.node, connections: connections) : nil
         let effect: ActionRunner.Effect
@@ -149,6 +158,10 @@ package struct RepairExecutor: Sendable {
         case .success(let result):
             effect = result
             await saveMarks?.record(step.action)
+        case .failure(let failure) where step.ordering.isBestEffort && !Task.isCancelled:
+            try journal.append(.dropped, for: step, number: number, detail: failure.description)
+            report(.shortfall(.skipped(step, cause: failure)))
+            return .done
         case .failure(let failure):
             if let edits = pendingEdits(of: step, number: number) {
                 await edits.abandon(mayHaveFailedOver: failure.mayHaveSideEffects)

@@ -23,7 +23,8 @@ import RuleFormat
 /// did not respond to the rescan.
 struct StepPreconditions: Sendable {
     enum RewriteDecision {
-        case proceed
+        /// The entries are those that the rewrite has to save.
+        case proceed([ConfigEntry])
         /// The file already has the changes of the repair, and a rewrite would only erase other edits.
         case skip
         case refuse(RepairError)
@@ -39,12 +40,12 @@ struct StepPreconditions: Sendable {
 
     /// Compares the file that CONFIG REWRITE or ACL SAVE would replace with its server; any other step may proceed.
     func decideOnRewrite(by step: RepairStep) async -> RewriteDecision {
-        guard step.action.rewritesFile else { return .proceed }
+        guard step.action.rewritesFile else { return .proceed([]) }
         // A step for which the plan has recorded no changes may change nothing in the file.
         let permittedChanges = step.parameters.fileRewrite ?? .nothing
         do throws(RepairError) {
-            let isPermitted = try await gate.permitsRewrite(by: step.action, on: step.node, planned: permittedChanges)
-            return isPermitted ? .proceed : .skip
+            let entries = try await gate.entriesToSave(by: step.action, on: step.node, planned: permittedChanges)
+            return entries.map(RewriteDecision.proceed) ?? .skip
         } catch {
             return .refuse(error)
         }

@@ -173,6 +173,9 @@ struct VitalSigns: Sendable {
     private var keys: Int {
         var members: Set<NodeID> = []
         for (node, ids) in known { members.formUnion(ids.subtracting([nodes[node]?.id].compactMap { $0 })) }
+        // A cluster of one master may have no other node.
+        let owners = nodes.values.filter { $0.isMaster && !$0.slots.isEmpty }
+        if owners.count == 1, owners[0].slots == .all, let id = owners[0].id { members.insert(id) }
         return nodes.values.filter { $0.isMaster && $0.id.map(members.contains) ?? known.isEmpty }
             .reduce(0) { $0.plus($1.keys) }
     }

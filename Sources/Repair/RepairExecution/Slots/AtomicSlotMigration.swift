@@ -6,6 +6,8 @@ import RepairPlanning
 /// Uses atomic slot migration (Valkey 9.0+, CLUSTER MIGRATESLOTS), which opens no slots, changes the owner once at the
 /// end, and does not block clients on big keys.
 ///
+/// Earlier releases lose data that way, so `ServerBug` decides whether it is used.
+///
 /// The source authenticates to the target with its own primaryauth. Where that fails, or anything else prevents it,
 /// nothing has changed, and the keys can be moved one by one.
 struct AtomicSlotMigration {
@@ -18,14 +20,14 @@ struct AtomicSlotMigration {
 
     /// - Returns: whether the target now owns the slots; if not, nothing was changed.
     func run(_ slots: [Int]) async throws(RepairError) -> Bool {
-        guard try await isSupported() else { return false }
+        guard connections.versions[source].map({ $0.flavour == .valkey && $0.major >= 9 }) == true else { return false }
         // A job started by an earlier rcdoctor run continues without it.
         for job in try await jobs() where job.isRunning && !job.slots.isDisjoint(with: slots) {
             _ = try await waitForEnd(of: job.name)
         }
         let left = SlotSet(slots.map { $0...$0 }).intersection(try await sourceSlots())
         guard !left.isEmpty else { return true }
-        guard try await canMoveAtomically(Array(left)) else { return false }
+        guard try await isPreferred(), try await canMoveAtomically(Array(left)) else { return false }
         let ranges = left.ranges.flatMap { [RESPCommand.Argument.number($0.lowerBound), .number($0.upperBound)] }
         let arguments = ["MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", .text(move.target.id.text)]
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: source)
@@ -60,13 +62,13 @@ struct AtomicSlotMigration {
         return .migration(.cancelled(source: source))
     }
 
-    private func isSupported() async throws(RepairError) -> Bool {
-        for node in [source, target] {
-            let info = try await connections.send(RESPCommand("INFO", "server"), to: node).string.map { InfoText($0) }
-            let version = info?["valkey_version"]?.split(separator: ".").first.flatMap { Int($0) } ?? 0
-            if version < 9 { return false }
-        }
-        return true
+    private func isPreferred() async throws(RepairError) -> Bool {
+        #if DEBUG
+            // No release with a sound atomic migration is packaged for the tests.
+            if Environment.variables["RCDOCTOR_TEST_ATOMIC_MIGRATION"] != nil { return true }
+        #endif
+        let from = ServerState(try await connections.info("default", of: source), view: nil)
+        return ServerState(try await connections.info("default", of: target), view: nil).migratesAtomically(from: from)
     }
 
     /// Slots that are open, or already have keys on the target, need key-by-key migration.

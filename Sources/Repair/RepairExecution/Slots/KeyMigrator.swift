@@ -9,15 +9,13 @@ import RepairPlanning
 /// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. A server runs a
 /// pipeline without serving the cluster bus in between, so at most two MIGRATE commands are in flight.
 ///
-/// Like MIGRATE, each migrator works on one database. Names of keys are user data and never appear in messages.
+/// Like MIGRATE, each migrator works on one database. Names of keys are user data, and appear in no error.
 struct KeyMigrator {
     /// The maximum number of keys to list per slot in one request.
     static let maxListedKeys = 1_000
     static let maxBatchKeys = 400
     static let maxBatchBytes = 256 << 10
     static let maxGroupBytes = 1 << 20
-    /// A low estimate of how fast a key is serialized, sent and restored, in bytes of memory per second.
-    private static let transferRate = 32.0 * 1024 * 1024
     /// How many quarter-second waits are allowed for a slot to be served.
     private static let maxWaits = 40
     /// A part of the name of every duplicate that is kept.
@@ -28,6 +26,8 @@ struct KeyMigrator {
     var database = 0
     /// See `RepairOptions.keepsDuplicates`.
     var keepsDuplicates = false
+    /// Gets the keys that a MIGRATE which has timed out may have brought back.
+    var suspect: @Sendable (_ keys: [[UInt8]], _ database: Int) -> Void = { _, _ in }
 
     private var source: NodeName { move.source.node }
     private var target: NodeName { move.target.node }
@@ -82,9 +82,8 @@ struct KeyMigrator {
 
     /// Throws if a key of this size may block the source and the target for more than half of the node timeout.
     func requireShortTransfer(of bytes: Int) throws(RepairError) {
-        let needed = Duration.seconds(Double(bytes) / Self.transferRate) * 2
-        guard needed > connections.nodeTimeout else { return }
-        throw .migration(.keyTooLarge(source: source, bytes: bytes, neededNodeTimeout: needed))
+        guard let key = OversizedKey(bytes: bytes, on: source, nodeTimeout: connections.nodeTimeout) else { return }
+        throw .migration(.keyTooLarge(key))
     }
 
     /// Lists up to ``maxListedKeys`` keys of each slot, with their sizes.
@@ -105,11 +104,20 @@ struct KeyMigrator {
 
     private func keys(
         of slots: [Int],
-        lane: RepairConnections.Lane
+        lane: RepairConnections.Lane,
+        limit: Int = maxListedKeys
     ) async throws(RepairError) -> [[[UInt8]]] {
-        let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(Self.maxListedKeys)) }
+        let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(limit)) }
+        let replies: [RESPValue]
+        do throws(RepairError) {
+            replies = try await connections.sendAll(commands, to: source, lane: lane, database: database)
+        } catch {
+            // The names of the keys may be long.
+            guard case .node(.oversizedReply) = error, limit > 1 else { throw error }
+            return try await keys(of: slots, lane: lane, limit: max(1, limit / 10))
+        }
         var lists: [[[UInt8]]] = []
-        for reply in try await connections.sendAll(commands, to: source, lane: lane, database: database) {
+        for reply in replies {
             guard let keys = reply.array?.compactMap(\.bytes) else {
                 throw .migration(.keysNotListed(source: source, reply: reply))
             }
@@ -204,17 +212,18 @@ struct KeyMigrator {
         error: RESPServerError,
         login: [RESPCommand.Argument]
     ) async throws(RepairError) -> MigratedKeys {
-        if error.kind == .transferFailed, batch.attempts < 3 {
-            var again = batch
-            again.attempts += 1
-            // The target may still run the commands that it has received, while the source keeps serving the keys.
-            Warnings.report(
-                "a MIGRATE from \(source) to \(target) has timed out, and is repeated. If clients deleted keys of slot "
-                    + "\(HashSlot.of(key: batch.keys[0])) in the meantime, those keys may exist again"
-            )
+        if error.kind == .transferFailed {
+            let (delivered, remaining) = await settle(batch)
+            guard batch.attempts < 3 else {
+                throw .migration(.keyRejected(source: source, target: target, bytes: batch.bytes, reply: error))
+            }
             // The source has been blocked, and has to answer its peers first.
             await connections.clock.waitUninterruptibly(for: min(.seconds(1), connections.nodeTimeout / 4))
-            return try await send([again], login: login)
+            let duplicates = delivered.map { KeyBatch(keys: [$0], bytes: batch.bytes, attempts: batch.attempts + 1) }
+            var migrated = MigratedKeys(duplicates: duplicates)
+            let again = KeyBatch(keys: remaining, bytes: batch.bytes, attempts: batch.attempts + 1)
+            if !remaining.isEmpty { migrated += try await send([again], login: login) }
+            return migrated
         }
         // The owner has just got the slot, and does not serve it yet.
         if error.kind == .clusterDown, batch.waits < Self.maxWaits, !Task.isCancelled {
@@ -223,12 +232,30 @@ struct KeyMigrator {
             await connections.clock.wait(for: .milliseconds(250))
             return try await send([again], login: login)
         }
-        if batch.keys.count > 1, error.kind != .transferFailed {
+        if batch.keys.count > 1 {
             // Some keys have moved; retry one by one to find those that failed.
             return try await send(batch.keys.map { KeyBatch(keys: [$0], bytes: batch.bytes) }, login: login)
         }
         if error.kind == .keyExists { return MigratedKeys(duplicates: [batch]) }
         throw .migration(.keyRejected(source: source, target: target, bytes: batch.bytes, reply: error))
+    }
+
+    /// Ends a transfer that has timed out, and finds out which of its keys have reached the target.
+    ///
+    /// If the transfer can't be ended, the other keys may still arrive.
+    private func settle(_ batch: KeyBatch) async -> (delivered: [[UInt8]], remaining: [[UInt8]]) {
+        let isCutOff = await StalledTransfer(move: move, connections: connections).cutOff()
+        let queries = batch.keys.map { RESPCommand("EXISTS", .bytes($0)) }
+        guard let replies = try? await connections.sendAsking(queries, to: target, database: database),
+            replies.allSatisfy({ $0.integer != nil })
+        else {
+            suspect(batch.keys, database)
+            return ([], batch.keys)
+        }
+        let found = zip(batch.keys, replies)
+        let remaining = found.filter { $1.integer == 0 }.map(\.0)
+        if !isCutOff, !remaining.isEmpty { suspect(remaining, database) }
+        return (found.filter { $1.integer == 1 }.map(\.0), remaining)
     }
 
     // MARK: - Keys that both sides have
@@ -247,7 +274,10 @@ struct KeyMigrator {
         )
         let outcome = await comparison.run(bytes: batch.bytes)
         if Task.isCancelled { throw RepairError.interrupted }
-        if case .deleted = outcome { return MigratedKeys() }
+        if case .deleted = outcome {
+            suspect([key], database)
+            return MigratedKeys()
+        }
         // Clients read the key on the migrating node while it exists there, so rename it on the importing node.
         let importer = try await importingNode(of: HashSlot.of(key: key))
         guard case .equal = outcome else {
@@ -266,6 +296,7 @@ struct KeyMigrator {
         if let error = replies.first?.error {
             throw .duplicates(.notMerged(source: source, target: target, reply: error))
         }
+        if replies.first?.string == "NOKEY" { suspect([key], database) }
         return MigratedKeys(merged: 1)
     }
 

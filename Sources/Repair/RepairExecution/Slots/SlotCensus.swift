@@ -50,6 +50,7 @@ package actor SlotCensus {
             for slot in master.servedSlots {
                 sizes.keys[slot] = count.keys[slot, default: 0]
                 sizes.bytes[slot] = count.bytes[slot, default: 0]
+                sizes.largestKeyBytes[slot] = count.largestKeyBytes[slot, default: 0]
             }
         }
         result = sizes
@@ -59,6 +60,7 @@ package actor SlotCensus {
     private struct Count {
         var keys: [Int: Int] = [:]
         var bytes: [Int: Int] = [:]
+        var largestKeyBytes: [Int: Int] = [:]
         /// The slots that have more keys than were measured.
         var sampledSlots: Set<Int> = []
 
@@ -117,7 +119,9 @@ package actor SlotCensus {
                 ).map { $0.array?.compactMap(\.bytes) ?? [] }
                 var sizes = try await ask(lists.joined().map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })[...]
                 for ((slot, keys), list) in zip(part, lists) {
-                    let bytes = sizes.prefix(list.count).reduce(0) { $0.plus(Int($1.integer ?? 0)) }
+                    let measured = sizes.prefix(list.count).map { Int($0.integer ?? 0) }
+                    let bytes = measured.reduce(0) { $0.plus($1) }
+                    count.largestKeyBytes[slot] = measured.reduce(count.largestKeyBytes[slot, default: 0], max)
                     sizes = sizes.dropFirst(list.count)
                     count.keys[slot] = count.keys[slot, default: 0].plus(keys)
                     count.bytes[slot] = count.bytes[slot, default: 0].plus(bytes.times(keys) / max(1, list.count))

@@ -1,4 +1,5 @@
 import ClusterModel
+import Platform
 import RESP
 import RepairPlanning
 
@@ -16,6 +17,10 @@ struct SlotMigrator {
     let move: SlotMove
     /// See `RepairOptions.keepsDuplicates`.
     var keepsDuplicates = false
+    /// Whether the migration stops while the target's replicas fall behind; a repair goes on without them.
+    var isPlanned = false
+    /// See `KeyMigrator.suspect`.
+    var suspect: @Sendable (_ keys: [[UInt8]], _ database: Int) -> Void = { _, _ in }
     let report: @Sendable (String) -> Void
 
     private var source: NodeName { move.source.node }
@@ -24,24 +29,46 @@ struct SlotMigrator {
     /// - Returns: how many identical duplicate keys were merged.
     @discardableResult
     func run() async throws(RepairError) -> Int {
-        var todo: [Int]
-        switch move.kind {
-        case .slots:
-            todo = try await slotsLeft()
-            if todo.isEmpty { return 0 }
-            // A target with maxmemory gets its keys by MIGRATE, since only then can they be measured in advance.
-            let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
-                InfoText($0).integer("maxmemory")
+        try await requireDatabases()
+        let replicas = try await ReceiverReplicas(of: move, isPlanned: isPlanned, connections: connections)
+        let merged = try await migrate(pacedBy: replicas)
+        let behind = try await replicas.replicas(behind: replicas.mark(), report: report)
+        if behind.isEmpty { return merged }
+        guard !isPlanned else {
+            throw Task.isCancelled ? .interrupted : .migration(.replicasBehind(behind, target: target))
+        }
+        Warnings.report(
+            "the replica \(behind.joined(separator: ", ")) may lack the keys that were migrated to \(target)"
+        )
+        return merged
+    }
+
+    /// MIGRATE goes on after its SELECT has failed, and would put the keys into database 0.
+    private func requireDatabases() async throws(RepairError) {
+        guard let database = try await connections.databases(of: source).last, database > 0 else { return }
+        do throws(RepairError) {
+            _ = try await connections.sendAll([RESPCommand("PING")], to: target, database: database)
+        } catch {
+            guard case .node(.rejected(_, _, let reply)) = error else { throw error }
+            throw .migration(.missingDatabase(database, target: target, reply: reply))
+        }
+    }
+
+    private func migrate(pacedBy replicas: ReceiverReplicas) async throws(RepairError) -> Int {
+        var todo = move.kind == .slots ? try await slotsLeft() : Array(move.slots)
+        if todo.isEmpty { return 0 }
+        var imported = isPlanned ? try await replicas.mark() : nil
+        if move.kind == .slots {
+            let behind = try await replicas.replicas(behind: imported, report: report)
+            guard behind.isEmpty else {
+                throw Task.isCancelled ? .interrupted : .migration(.replicasBehind(behind, target: target))
             }
-            if limit == nil || limit == 0,
-                try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo)
-            {
+            if try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo) {
                 return 0
             }
             todo = try await slotsLeft()
             // The unclaimed marks stay cleared across consecutive migrations with the same source and target.
             if await connections.begin(move) { try await UnclaimedSlots(connections: connections, move: move).clear() }
-        case .keys: todo = Array(move.slots)
         }
         var done = 0
         var migrated = MigratedKeys()
@@ -70,10 +97,30 @@ struct SlotMigrator {
             try await handingOver?.value.get()
             migrated += try result.get()
             handingOver = move.kind == .slots ? Task { await handOver(slots) } : nil
+            if isPlanned, done < todo.count {
+                imported = try await pace(by: replicas, after: imported, handingOver: handingOver)
+            }
             if done < todo.count { report("\(done) of \(todo.count) slots, \(migrated.moved) keys") }
         }
         try await handingOver?.value.get()
         return migrated.merged
+    }
+
+    /// Keeps the target's replicas within one window of the migration, and returns the mark of the latest window.
+    private func pace(
+        by replicas: ReceiverReplicas,
+        after previous: ReceiverReplicas.Mark?,
+        handingOver: Task<Result<Void, RepairError>, Never>?
+    ) async throws(RepairError) -> ReceiverReplicas.Mark? {
+        do throws(RepairError) {
+            let behind = try await replicas.replicas(behind: previous, report: report)
+            guard behind.isEmpty || Task.isCancelled else { throw .migration(.replicasBehind(behind, target: target)) }
+            return try await replicas.mark()
+        } catch {
+            // No slot stays open.
+            try await handingOver?.value.get()
+            throw error
+        }
     }
 
     private func lookAhead(_ slots: [Int]) -> Task<KeySurvey?, Never>? {
@@ -110,7 +157,8 @@ struct SlotMigrator {
                 connections: connections,
                 move: move,
                 database: database,
-                keepsDuplicates: keepsDuplicates
+                keepsDuplicates: keepsDuplicates,
+                suspect: suspect
             )
             migrated += try await migrator.migrateKeys(in: slots, known: database == 0 ? known : nil)
         }
@@ -148,6 +196,7 @@ struct SlotMigrator {
                 connections: connections,
                 move: first,
                 keepsDuplicates: keepsDuplicates,
+                suspect: suspect,
                 report: report
             )
             .run()

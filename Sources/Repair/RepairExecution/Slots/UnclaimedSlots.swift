@@ -25,7 +25,9 @@ struct UnclaimedSlots {
     /// If it is interrupted, the next pings correct the target's view.
     func clear() async throws(RepairError) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
-        guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMigratedSlot else { return }
+        guard let version = info.flatMap(ServerVersion.init(info:)), ServerBug.dropsImportedSlot.affects(version) else {
+            return
+        }
         let from = try await connections.view(of: source)
         let to = try await connections.view(of: target)
         let owned = (from.myself?.slots ?? SlotSet()).intersection(to[move.source.id]?.slots ?? SlotSet())

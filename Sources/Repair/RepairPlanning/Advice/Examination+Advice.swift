@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Diagnosis
 package import Examination
 import Facts
@@ -62,5 +62,14 @@ package struct Adviser {
     package func advice(_ steps: [AdviceStep], row: ResultRow) -> [Instruction] {
         var gate = gate
         return gate.render(AdviceResolver(facts: gate.facts, row: row).instructions(for: steps), for: nil)
+    }
+}
+
+extension Examination {
+    /// The redis-cli command lines that send these commands to a node; they have not passed the gate.
+    package func clientCommands(_ commands: [[String]], on node: NodeName) -> [String] {
+        var renderer = CommandRenderer(facts: AdviceFacts(self))
+        renderer.write(commands.map { Instruction.Action(.run, arguments: $0, on: [node]) })
+        return renderer.commands
     }
 }

@@ -27,7 +27,12 @@ struct EffectPredictor {
         switch action {
         case .saveCopy: effects.changesServer = false
         case .saveNodesConf, .openSlots, .setEpoch, .onHost(.restore), .onHost(.putBackEdits): break
-        case .deleteUser, .flushSlots, .killScript, .flushScripts, .deleteLibrary: effects.disruptsClients = true
+        case .deleteUser, .flushSlots, .killScript, .flushScripts, .deleteLibrary, .disconnectSubscribers:
+            effects.disruptsClients = true
+        case .clearFile(let file): effects.writtenFile = file
+        case .saveKeys:
+            effects.writtenFile = .rdb
+            effects.savesKeys = true
         case .rewriteConfig, .saveUsers: effects.rewrites = [(node, action)]
         case .loadLibrary(let code): effects.exposesSecret = code.isSecret
         case .unpause: if nodes[node]?.lacksRequiredReplicas != true { resumeWrites(on: node) }
@@ -54,7 +59,14 @@ struct EffectPredictor {
             if copies[node].master == nil { effects.groupWithNewMaster = node }
             if state.runningMasters.contains(node) { effects.demotedMaster = node }
             follow(copies.node(at: address))
-        case .replicate(let id): follow(state.name(of: id) ?? NodeName(id.short))
+        case .replicate(let id):
+            let master = state.name(of: id) ?? NodeName(id.short)
+            if terms.addsMember {
+                // The keys of a new master are still with the other masters.
+                let owner = nodes[master]?.slots.isEmpty == true ? state.masters.first { !$1.slots.isEmpty }?.name : nil
+                effects.transfers = [.init(kind: .newReplica, holder: owner ?? master, receiver: node)]
+            }
+            follow(master)
 
         case .meet(let address, _): meet(copies.node(at: address))
         case .forget(let id): effects.disruptsClients = state.name(of: id).flatMap { nodes[$0] }?.knowsOthers == true
@@ -93,7 +105,25 @@ struct EffectPredictor {
             // The undo of a migration is listed under the node of the original step.
             effects.givenAddress?.receiver = move.source.node
             claim(move.slots, for: move.target.node)
+            if isPlanned(move) {
+                effects.transfers = [.init(kind: .slots, holder: move.source.node, receiver: move.target.node)]
+            }
         }
+        if let promotion = effects.promotion { effects.transfers = transfers(by: promotion) }
+    }
+
+    /// Whether the move begins a migration, instead of finishing one or returning stray keys.
+    private func isPlanned(_ move: SlotMove) -> Bool {
+        let servers = [move.source.node, move.target.node].compactMap { nodes[$0] }
+        return move.kind == .slots
+            && servers.allSatisfy { $0.migrating.union($0.importing).intersection(move.slots).isEmpty }
+    }
+
+    private func transfers(by promotion: Effects.Promotion) -> [Effects.Transfer] {
+        guard promotion.kind == .planned, !terms.endsOutage, let master = copies[promotion.replica].master else {
+            return []
+        }
+        return (terms.successors ?? [promotion.replica]).map { .init(kind: .promotion, holder: master, receiver: $0) }
     }
 
     // MARK: - Settings and users

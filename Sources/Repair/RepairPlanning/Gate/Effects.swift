@@ -67,6 +67,20 @@ struct Effects {
         var predecessor: NodeName?
     }
 
+    /// Keys that planned work gives to another server, or will let it serve.
+    struct Transfer {
+        enum Kind {
+            case slots
+            case promotion
+            /// An added server becomes a replica, and may be promoted at any time.
+            case newReplica
+        }
+
+        let kind: Kind
+        let holder: NodeName
+        let receiver: NodeName
+    }
+
     enum SlotChange {
         case assigned(SlotSet, owner: NodeName)
         case unassigned(SlotSet)
@@ -94,6 +108,12 @@ struct Effects {
     var startsWithoutDataFiles = false
     var links: [Link] = []
     var slotChange: SlotChange?
+    /// Empty for work that ends an outage or closes an open slot, which must not wait for equal settings.
+    var transfers: [Transfer] = []
+    /// The data file that the server forks to write.
+    var writtenFile: DataFile?
+    /// Whether the server is meant to have keys when it writes that file.
+    var savesKeys = false
 
     // MARK: - Roles and members
 

@@ -74,11 +74,21 @@ extension Gate {
 
     /// Why a master may evict keys if slots are spread evenly by a tool that does not measure them.
     var evictionByRebalancing: MemoryShortage? {
-        let share = HashSlot.count / max(1, state.masters.count) + 1
-        let sources = state.masters.filter { $0.server.slots.count > share }
-        return state.masters.filter { $0.server.slots.count < share - 1 }.flatMap { name, target in
-            sources.compactMap { target.eviction(byKeysOf: $0.server, name: name) }
+        transfersByRebalancing.lazy.compactMap { [state] transfer in
+            state.nodes[transfer.holder].flatMap {
+                state.nodes[transfer.receiver]?.eviction(byKeysOf: $0, name: transfer.receiver)
+            }
         }.first
+    }
+
+    /// Any master with more than its share of the slots may give some to any master with less.
+    private var transfersByRebalancing: [Effects.Transfer] {
+        let masters = state.masters
+        let share = HashSlot.count / max(1, masters.count) + 1
+        let sources = masters.filter { $0.server.slots.count > share }
+        return masters.filter { $0.server.slots.count < share - 1 }.flatMap { target in
+            sources.map { Effects.Transfer(kind: .slots, holder: $0.name, receiver: target.name) }
+        }
     }
 
     /// Why a master may delete the keys of a slot that it gets without the protection of `UnclaimedSlots`.
@@ -89,7 +99,7 @@ extension Gate {
             if state.masters.contains(where: \.server.hasKeysOutsideDatabase0) {
                 return .keysOutsideDatabase0
             }
-            guard let version = target.version, version.mayDropMigratedSlot else { continue }
+            guard let version = target.version, ServerBug.dropsImportedSlot.affects(version) else { continue }
             return .mayDropImportedSlot(name, version: version)
         }
         return nil
@@ -111,6 +121,7 @@ extension Gate {
         case "fix", "rebalance", "reshard": effects.disruptsClients = true
         default: return nil
         }
+        if argv.first == "rebalance" { effects.transfers = transfersByRebalancing }
         var verdict = judge(effects)
         let masters = state.masters.filter(\.server.knowsOthers)
         if argv.first == "fix", let hiding = masters.first(where: { $0.server.hiddenKeys > 0 }) {

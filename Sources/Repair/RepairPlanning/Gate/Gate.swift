@@ -18,12 +18,18 @@ import RuleFormat
 /// The gate sends nothing, so a verdict is only as recent as `state`. Each step is therefore evaluated when it is
 /// planned (``PlanReview``), and again with new replies right before it runs (`StepPreconditions`).
 package struct Gate: Sendable {
-    /// What rcdoctor or the operator does around a failover, besides sending the command.
+    /// What rcdoctor or the operator does around a change of roles, besides sending the command.
     package struct Terms: Sendable {
         /// Whether the writes of the old master are paused until it is a replica.
         var pausesOldMaster = false
         /// Whether the old master is restarted with a newer version right afterwards.
         var upgradesOldMaster = false
+        /// Whether the failover gives the role back to the only server that the clients know.
+        var endsOutage = false
+        /// The replicas of which a Sentinel may promote any; nil for the one that it prefers now.
+        var successors: [NodeName]?
+        /// Whether a new replica joins on request, and not as a part of a repair.
+        var addsMember = false
 
         package static let none = Terms()
     }
@@ -47,7 +53,10 @@ package struct Gate: Sendable {
         for setting in step.precedingSettings { gate.apply(setting, on: step.node) }
         let terms = Terms(
             pausesOldMaster: step.parameters.handover != nil,
-            upgradesOldMaster: step.parameters.isForUpgrade
+            upgradesOldMaster: step.parameters.isForUpgrade,
+            endsOutage: step.parameters.endsOutage,
+            successors: step.parameters.handover?.possibleSuccessors,
+            addsMember: step.parameters.addsMember
         )
         return gate.evaluate(step.action, on: step.node, terms: terms)
     }
@@ -75,6 +84,10 @@ package struct Gate: Sendable {
             NodesConfCheck(state: state),
             // Keys would be deleted or hidden, the target of a migration can't hold them, or two clusters could merge.
             SlotCheck(state: state),
+            // Planned work would give keys to a server that exposes them, or that does not serve their clients.
+            ReceiverCheck(state: state),
+            // A server lacks the memory to fork, or would overwrite a file that is not its own.
+            DataFileCheck(state: state),
             // Never; this check only warns about the side effects of a rewritten file.
             ConfigFileCheck(state: state),
             // A dataset that the action may lose can't be backed up, because of its server's state or a full disk.

@@ -18,6 +18,8 @@ import Examination
 /// dispensable steps on its node are removed. The repairs of other findings remain, but a command such as `drain` or
 /// `set` fails as a whole if the review has `refusals`.
 ///
+/// The review also adds the saves that the migrations of any plan need.
+///
 /// The steps that remain are checked again right before they run, by `StepPreconditions`.
 struct PlanReview {
     /// The plan with its risks, and with advice in place of the steps that must not run.
@@ -44,6 +46,7 @@ struct PlanReview {
             endangeredEdits = rewrites.replaceRewritesThatEraseEdits(in: &plan, files: files)
             plan.omitCommandLinePasswords(in: examination, files: files)
         }
+        plan.addSaves(in: gate.state)
         refusals += plan.assessRisks(with: gate)
         renderAdvice(with: gate)
     }
@@ -126,7 +129,12 @@ extension RepairPlan {
         var explainedReasonsByOrigin: [String: Set<String>] = [:]
         while verdicts.count < steps.count {
             let step = steps[verdicts.count]
-            let verdict = gate.evaluate(step)
+            var verdict = gate.evaluate(step)
+            if step.ordering.isBestEffort, let refusal = verdict.refusal {
+                // The executor asks again, and names the step as undone if the obstacle remains.
+                verdict.refusal = nil
+                verdict.warnings.append(refusal.text(in: gate.language))
+            }
             guard let refusal = verdict.refusal else {
                 verdicts.append(verdict)
                 for action in step.precedingSettings + [step.action] { gate.apply(action, on: step.node) }
@@ -150,6 +158,8 @@ extension RepairPlan {
             }
         }
         record(verdicts)
+        removeNeedlessSaves()
+        remedies = initialGate.state.facts.objection(to: verdicts.flatMap(\.receiverDifferences)).commands
         return refusals
     }
 

@@ -49,6 +49,8 @@ extension Gate {
         package var warnings: [String] = []
         /// The protections that the action gives up.
         var relaxations: Set<Relaxation> = []
+        /// The `reasons` for which the new holder of some keys would keep them less well.
+        var receiverDifferences: [ReceiverDifference] = []
 
         /// Datasets to back up first: the action may overwrite them, and no other node is known to have their data.
         package var endangered: [DataCopy] = []
@@ -76,6 +78,11 @@ extension Gate {
         package var onlyEndsPersistence: Bool {
             guard risk == .destructive, refusal == nil else { return false }
             return reasons.isEmpty && relaxations.contains(.disablesPersistence)
+        }
+
+        /// Whether the action is destructive only because of `receiverDifferences`, and so loses nothing at once.
+        var onlyWeakensReceiver: Bool {
+            refusal == nil && !receiverDifferences.isEmpty && reasons.count == receiverDifferences.count
         }
 
         /// The datasets that are backed up before the action runs.

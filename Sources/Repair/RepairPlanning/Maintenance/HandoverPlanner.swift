@@ -18,11 +18,17 @@ struct HandoverPlanner {
 
     /// Creates a planner whose steps belong to this origin and finding.
     ///
-    /// - Parameter isForUpgrade: whether each old master is restarted with a newer version right after its handover.
-    init(_ examination: Examination, origin: StepOrigin, finding: String, isForUpgrade: Bool = false)
-        throws(PlanningError)
-    {
-        promotion = try PromotionCheck(examination, isForUpgrade: isForUpgrade)
+    /// - Parameters:
+    ///   - isForUpgrade: whether each old master is restarted with a newer version right after its handover.
+    ///   - endsOutage: see `Gate.Terms.endsOutage`.
+    init(
+        _ examination: Examination,
+        origin: StepOrigin,
+        finding: String,
+        isForUpgrade: Bool = false,
+        endsOutage: Bool = false
+    ) throws(PlanningError) {
+        promotion = try PromotionCheck(examination, isForUpgrade: isForUpgrade, endsOutage: endsOutage)
         handoverSteps = HandoverSteps(promotion: promotion, origin: origin, finding: finding)
         files = ConfigEdits(examination.store, language: examination.language)
     }
@@ -42,12 +48,16 @@ struct HandoverPlanner {
         return steps
     }
 
-    /// The eligible replica with the fewest caveats; the number of masters on its host breaks a tie.
+    /// The eligible replica that needs no consent and has the fewest caveats; the number of masters on its host breaks a tie.
     private func bestSuccessor(of master: NodeSample, avoiding drained: [NodeName], mastersPerHost: [String: Int])
         throws(PlanningError) -> NodeSample
     {
-        func rank(_ replica: NodeSample) -> (caveats: Int, mastersOnHost: Int) {
-            (promotion.caveats(of: replica.name).count, mastersPerHost[examination.host(of: replica), default: 0])
+        func rank(_ replica: NodeSample) -> (differences: Int, caveats: Int, mastersOnHost: Int) {
+            (
+                promotion.objection(toSettingsOf: replica.name)?.differences.count ?? 0,
+                promotion.caveats(of: replica.name).count,
+                mastersPerHost[examination.host(of: replica), default: 0]
+            )
         }
 
         let replicas = state.replicas(of: master).filter { !drained.contains($0) }
@@ -92,25 +102,47 @@ struct HandoverPlanner {
     // MARK: - Spreading
 
     /// The steps that even out the number of masters per host and per zone; empty outside of a cluster.
+    ///
+    /// A master stays where it is rather than hand its keys to a replica that keeps them less well.
     func spread() -> [RepairStep] {
+        let successions = bestSuccessions { replica, master in
+            promotion.obstacle(toPromoting: replica, over: master) == nil
+                && promotion.objection(toSettingsOf: replica) == nil
+        }
+        return successions.flatMap { handoverSteps.clusterHandover(from: $0.master, to: $0.successor) }
+    }
+
+    /// The masters that would be better placed elsewhere, but whose replicas there have other settings.
+    var mastersHeldBack: [(master: NodeName, objection: ReceiverObjection)] {
+        let successions = bestSuccessions { replica, master in
+            switch promotion.obstacle(toPromoting: replica, over: master) {
+            case nil, .receiver: true
+            default: false
+            }
+        }
+        return successions.compactMap { master, successor in
+            promotion.objection(toSettingsOf: successor.name).map { (master.name, $0) }
+        }
+    }
+
+    private func bestSuccessions(where isEligible: (_ replica: NodeName, _ master: NodeSample) -> Bool)
+        -> [(master: NodeSample, successor: NodeSample)]
+    {
         guard state.isCluster else { return [] }
         let masters = respondingMasters
-        let eligibleReplicas = masters.map { promotion.eligibleReplicas(among: state.replicas(of: $0), of: $0) }
+        let eligibleReplicas = masters.map { master in
+            state.replicas(of: master).filter { isEligible($0, master) }.compactMap(examination.member)
+        }
         let shards = zip(masters, eligibleReplicas).map { master, replicas in
             MasterPlacement.Shard(place: place(of: master), candidates: ([master] + replicas).map(place))
         }
         var placement = MasterPlacement(shards: shards)
         placement.balance()
-
-        var steps: [RepairStep] = []
-        for (index, master) in masters.enumerated() {
+        return masters.enumerated().compactMap { index, master in
             let newPlace = placement.shards[index].place
-            guard newPlace != place(of: master),
-                let successor = eligibleReplicas[index].first(where: { place(of: $0) == newPlace })
-            else { continue }
-            steps += handoverSteps.clusterHandover(from: master, to: successor)
+            guard newPlace != place(of: master) else { return nil }
+            return eligibleReplicas[index].first { place(of: $0) == newPlace }.map { (master, $0) }
         }
-        return steps
     }
 
     private func place(of node: NodeSample) -> MasterPlacement.Place {

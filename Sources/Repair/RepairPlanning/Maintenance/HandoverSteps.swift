@@ -7,8 +7,6 @@ import Samples
 /// Writes the steps of a handover without Sentinel, and the parts that all handovers share.
 struct HandoverSteps {
     private static let verificationTimeout: Duration = .seconds(30)
-    /// Redis 6.2.6 keeps the writers of the old master waiting for ten seconds after a cluster failover.
-    private static let versionsNeedingUnpause = PromotionCheck.firstVersionWithFailover..<70_000
 
     let promotion: PromotionCheck
     let origin: StepOrigin
@@ -37,7 +35,7 @@ struct HandoverSteps {
         // An upgrade has no undo: the old version may skip commands of its new master, so a failback could lose writes.
         if !promotion.isForUpgrade { failover.undo = Undo(.failover(.coordinated), on: [master.name]) }
 
-        guard let version = promotion.versionNumber(of: master), Self.versionsNeedingUnpause.contains(version) else {
+        guard let version = promotion.version(of: master), ServerBug.staysPausedAfterFailover.affects(version) else {
             return [failover]
         }
         let unpauseTitle = language.localized("redirect the clients that are still paused")
@@ -107,6 +105,7 @@ struct HandoverSteps {
         )
         step.verification.timeout = Self.verificationTimeout
         step.parameters.isForUpgrade = promotion.isForUpgrade
+        step.parameters.endsOutage = promotion.endsOutage
         step.impact.warning = notes.isEmpty ? nil : language.sentences(notes)
         return step
     }

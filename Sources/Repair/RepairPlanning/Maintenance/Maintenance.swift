@@ -107,11 +107,14 @@ package enum Maintenance: Sendable, Hashable, Codable {
         -> RepairPlan
     {
         var examination = examination
+        let taken = examination.nodesLeasedByOthers.intersection(drainedNodes?.nodes ?? [])
+        guard taken.isEmpty else { throw PlanningError(examination.lease(of: taken)) }
         examination.leasedNodes.subtract(namedNodes ?? [])
-        let plan: RepairPlan
+        var plan: RepairPlan
         switch self {
         case .release: return RepairPlan(maintenance: self)
-        case .drain, .drainForUpgrade, .spread, .failover, .failback: plan = try handovers(in: examination)
+        case .drain, .drainForUpgrade, .spread, .failover, .failback:
+            plan = try handovers(in: examination, endsOutage: goal.master != nil)
         case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
         case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
         case .rebalance(let request):
@@ -119,8 +122,12 @@ package enum Maintenance: Sendable, Hashable, Codable {
                 maintenance: self,
                 steps: try RebalancePlanner(request, goal: goal, in: examination).steps()
             )
-        case .undo(let request): return try UndoPlanner.plan(request, in: examination)
+        case .undo(let request):
+            plan = try UndoPlanner.plan(request, in: examination)
+            plan.add(saves: goal.pendingSaves(in: examination))
+            return plan
         }
+        if !isHandover { plan.add(saves: goal.pendingSaves(in: examination)) }
         let review = PlanReview(of: plan, in: examination)
         try PlanningError.requireNone(of: review.refusals)
         // The plan of a handover says which role the operator has to save.
@@ -131,7 +138,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         return review.plan
     }
 
-    private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
+    private func handovers(in examination: Examination, endsOutage: Bool) throws(PlanningError) -> RepairPlan {
         let origin = StepOrigin.request(self == .spread ? .spread : drainedNodes == nil ? .failover : .drain)
         var plan = RepairPlan(maintenance: self)
         // An interrupted handover ends first. The request is then planned again.
@@ -144,7 +151,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
             examination,
             origin: origin,
             finding: origin.label,
-            isForUpgrade: isForUpgrade
+            isForUpgrade: isForUpgrade,
+            endsOutage: endsOutage
         )
         let state = planner.state
         try PlanningError.requireNone(of: state.obstacles)

@@ -5,7 +5,7 @@ import Localization
 import Nodes
 import Samples
 
-/// Decides whether a replica can replace its running master without losing writes or locking out clients.
+/// Decides whether a replica can replace its running master now; the gate compares their settings.
 struct PromotionCheck {
     /// FAILOVER, CLIENT PAUSE WRITE and CLIENT UNPAUSE came with 6.2.
     static let firstVersionWithFailover = 60_200
@@ -14,11 +14,13 @@ struct PromotionCheck {
     let roles: SavedRoles
     /// Whether each old master is restarted with a newer version right after its handover.
     let isForUpgrade: Bool
+    /// See `Gate.Terms.endsOutage`.
+    let endsOutage: Bool
     private let gate: Gate
 
     private var examination: Examination { state.examination }
 
-    init(_ examination: Examination, isForUpgrade: Bool = false) throws(PlanningError) {
+    init(_ examination: Examination, isForUpgrade: Bool = false, endsOutage: Bool = false) throws(PlanningError) {
         do {
             state = try ServiceState(examination)
         } catch {
@@ -27,15 +29,16 @@ struct PromotionCheck {
         gate = Gate(examination)
         roles = SavedRoles(examination)
         self.isForUpgrade = isForUpgrade
+        self.endsOutage = endsOutage
     }
 
-    func versionNumber(of server: NodeSample) -> Int? { gate.state.nodes[server.name]?.version?.number }
+    func version(of server: NodeSample) -> ServerVersion? { gate.state.nodes[server.name]?.version }
 
     func eligibleReplicas(among replicas: [NodeName], of master: NodeSample) -> [NodeSample] {
         replicas.filter { obstacle(toPromoting: $0, over: master) == nil }.compactMap(examination.member)
     }
 
-    /// The first reason not to promote the replica; nil if the promotion is safe.
+    /// The first reason not to promote the replica; nil if the promotion loses no write.
     func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> PromotionObstacle? {
         if let service = master.service { return .managed(service: service) }
         guard state.isCluster || hasFailoverCommand(master) else { return .noFailoverCommand }
@@ -45,13 +48,12 @@ struct PromotionCheck {
             return .forbiddenBySetting(replica, setting: setting)
         }
 
-        // CLUSTER FAILOVER also stands for FAILOVER and for Sentinel's failover, which have the same effects.
-        let terms = Gate.Terms(upgradesOldMaster: isForUpgrade)
-        let verdict = gate.evaluate(.failover(.coordinated), on: replica, terms: terms)
+        let verdict = verdict(onPromoting: replica)
         if case .authentication(let refusal) = verdict.refusal { return .authentication(refusal) }
         if let difference = difference(of: replica, from: master) { return difference }
         if let server = serverWritingFirstAOF(inGroupOf: master) { return .unfinishedAOF(server.name) }
-        if verdict.mayLoseData { return .mayLoseData(verdict) }
+        if case .receiver(let objection) = verdict.refusal { return .receiver(objection) }
+        if verdict.mayLoseData, !verdict.onlyWeakensReceiver { return .mayLoseData(verdict) }
 
         // The new master must have enough replicas for its own min-replicas-to-write.
         let replicas = state.onlineReplicas(of: master).filter { !examination.leasedNodes.contains($0) }
@@ -61,13 +63,26 @@ struct PromotionCheck {
         return .service(obstacle)
     }
 
+    /// How the replica would keep the keys less well than its master, or serve other clients; nil if it would not.
+    func objection(toSettingsOf replica: NodeName) -> ReceiverObjection? {
+        let verdict = verdict(onPromoting: replica)
+        if case .receiver(let objection) = verdict.refusal { return objection }
+        return verdict.receiverDifferences.isEmpty ? nil : gate.state.facts.objection(to: verdict.receiverDifferences)
+    }
+
+    private func verdict(onPromoting replica: NodeName) -> Gate.Verdict {
+        // CLUSTER FAILOVER also stands for FAILOVER and for Sentinel's failover, which have the same effects.
+        let terms = Gate.Terms(upgradesOldMaster: isForUpgrade, endsOutage: endsOutage)
+        return gate.evaluate(.failover(.coordinated), on: replica, terms: terms)
+    }
+
     /// The credentials or settings that keep a master from being drained and stopped, however long the operator waits.
     func configurationObstacle(toRestarting master: NodeSample) -> PromotionObstacle? {
         let replicas = state.replicas(of: master)
         let obstacles = replicas.compactMap { obstacle(toPromoting: $0, over: master) }
         let credentialObstacles = obstacles.filter { obstacle in
             switch obstacle {
-            case .authentication, .differentUser: true
+            case .authentication, .receiver: true
             default: false
             }
         }
@@ -84,9 +99,6 @@ struct PromotionCheck {
     func caveats(of replica: NodeName) -> [String] {
         let language = state.language
         var caveats: [String] = []
-        if let master = state.copies[replica].master, state.isVolatile(replica), !state.isVolatile(master) {
-            caveats.append(language.localized("\(replica) has no persistence, unlike the current master."))
-        }
         let isWritable = examination.member(replica)?.info?["slave_read_only"] == "0"
         if isWritable {
             caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
@@ -107,19 +119,15 @@ struct PromotionCheck {
     }
 
     private func hasFailoverCommand(_ master: NodeSample) -> Bool {
-        guard let version = versionNumber(of: master) else { return false }
-        return version >= Self.firstVersionWithFailover
+        guard let version = version(of: master) else { return false }
+        return version.number >= Self.firstVersionWithFailover
     }
 
-    /// How the keys or users of a synced replica differ from those of its master.
+    /// How the keys of a synced replica differ from those of its master.
     private func difference(of replica: NodeName, from master: NodeSample) -> PromotionObstacle? {
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) { return .ownKeys(replica) }
         if let obstacle = state.contentObstacle(of: replica) { return .service(obstacle) }
-        if hasRejectedWrites(replica, of: master) { return .service(.rejectedWrites(replica)) }
-        if let user = state.outlook?.differingUser(of: replica, from: master.name) {
-            return .differentUser(user, master: master.name, replica: replica)
-        }
-        return nil
+        return hasRejectedWrites(replica, of: master) ? .service(.rejectedWrites(replica)) : nil
     }
 
     /// Whether the replica has probably rejected commands of a newer master.

@@ -27,8 +27,6 @@ struct ServiceState {
     let masters: [NodeName]
     /// By the address of the replica.
     let links: [NodeName: Link]
-    /// Nil for pasted text.
-    let outlook: Outlook?
     /// The availability zone of each member, or else its host, which may have several addresses.
     let zones: [NodeName: String]
     private let slotCount: Int
@@ -57,7 +55,6 @@ struct ServiceState {
                 lag: .seconds(row["lag_seconds"] as Int? ?? .max)
             )
         }
-        outlook = try examination.store.read { [authentication] in try Outlook($0, authentication: authentication) }
         zones = try rows("SELECT node, coalesce(zone, machine) AS zone FROM placement").reduce(into: [:]) {
             $0[$1["node"] as NodeName] = $1["zone"] as String?
         }

@@ -82,6 +82,7 @@ struct NextStepChooser {
     private var rescueOfData: NextStep? {
         let endangered = errors.filter { $0.rule.harm == .loss }.flatMap(\.findings)
         if safePlan.addresses(endangered) { return apply(safePlan) }
+        if let request = examination.requestForBackup { return request }
         if let rescue = choice(among: endangered, upTo: .disruptive) { return rescue }
         // The backups are the first steps of every repair, but manual advice would go without them.
         return safePlan.steps.isEmpty ? urgentBackup : nil
@@ -407,6 +408,14 @@ extension Finding {
 extension NextStep {
     /// The recommendation to run a plan.
     package init(applying plan: RepairPlan, command: String, in language: Language) {
+        if let last = plan.remedies.last {
+            let request = language.localized(
+                "Remove the difference that puts the keys at risk, and then repeat the command:"
+            )
+            self.init(([request] + plan.remedies.dropLast().map { "  " + $0 }).joined(separator: "\n"), command: last)
+            alternative = Alternative(language.localized("Only if you accept that risk:"), command: command)
+            return
+        }
         if plan.maintenance != nil {
             let warning = plan.risk == .destructive ? [language.localized("This change may lose data.")] : []
             let request = language.localized("Apply the plan (you will be asked to confirm):")

@@ -202,6 +202,8 @@ struct OperatorRequests {
     /// Asks for the members outside a cluster that block the recovery of a master, because they could not be queried.
     private func requestUnqueried(beside master: Member) -> Request? {
         let names = recovery.unqueried.names(beside: master.name)
+        let awaited = names.filter { recovery.unqueried.awaitedReplicas[$0] != nil }
+        if !awaited.isEmpty { return request(waitFor(awaited, replicasOf: master), for: [master]) }
         guard names != [master.name], let reason = recovery.objection(toReplacing: master) else { return nil }
         let members = recovery.members.filter { names.contains($0.name) }.map { member in
             var member = member
@@ -222,6 +224,46 @@ struct OperatorRequests {
         step.text = language.sentences([reason.text(in: language), failedLookups(of: names), warning ?? "", step.text])
         step.quotedAdvice.append(Instruction(reason.text(in: language)))
         return lastResort(step, for: withMaster)
+    }
+
+    /// Asks for the replicas whose newer data the start of their master would overwrite.
+    private func waitFor(_ replicas: [NodeName], replicasOf master: Member) -> NextStep {
+        let list = language.names(replicas)
+        let text = language.sentences(
+            [
+                language.localized(
+                    """
+                    Don't start \(master.name) yet: its replica \(list) was connected until the end, and may have \
+                    writes that are not in its files.
+                    """
+                )
+            ] + accessFailures(of: replicas)
+                + [language.localized("Bring \(list) or its host back online, then let rcdoctor compare the data:")]
+        )
+        let targets = (examination.targets + replicas.map(\.text)).withoutDuplicates
+        var step = NextStep(
+            text,
+            command: RepairPlan().applyCommand(for: targets, connection: examination.sample.commandLine)
+        )
+        let members = recovery.members.filter { replicas.contains($0.name) }
+        step.alternative = LostNodes.offer(for: members, in: examination)?.command.map {
+            NextStep.Alternative(
+                language.localized("Only if \(list) is permanently lost, start the master from its files:"),
+                command: $0
+            )
+        }
+        return step
+    }
+
+    /// Why the remote shell has failed for the hosts of these nodes, as one sentence for each error.
+    private func accessFailures(of nodes: [NodeName]) -> [String] {
+        let failures = nodes.compactMap { node in examination.hosts.accessFailure(of: node).map { (node, $0) } }
+        return failures.grouped(by: \.1).map { failures in
+            let error = failures[0].1.hasSuffix(".") ? String(failures[0].1.dropLast()) : failures[0].1
+            return language.localized(
+                "rcdoctor can't access the host of \(language.names(failures.map(\.0))): \(error)."
+            )
+        }
     }
 
     /// The sentence that names the hosts whose names don't resolve; empty if there are none.
@@ -290,7 +332,8 @@ struct OperatorRequests {
     }
 
     private func bringBack(_ members: [Member], or offer: NextStep?) -> NextStep {
-        var sentences: [String] = []
+        let failures = accessFailures(of: members.compactMap(\.address))
+        var sentences = failures
         let unreachable = members.filter { $0.absence == .hostUnreachable }
         let hosts =
             examination.hosts.allContainers.isEmpty
@@ -310,6 +353,8 @@ struct OperatorRequests {
             case .hung: sentences.append(language.localized("Recover \(member.name), whose process does not respond."))
             case .stopped:
                 if case .manual(let obstacle, let correction)? = recovery.startups[member.name] {
+                    // The error of the shell says more.
+                    if case .noHostAccess = obstacle, correction == nil, !failures.isEmpty { break }
                     let reason = language.sentences([obstacle.text(in: language), correction?.text(in: language) ?? ""])
                     sentences = sentences.filter { $0 != reason } + [reason]
                 }
@@ -318,6 +363,9 @@ struct OperatorRequests {
         }
         let stopped = members.filter { $0.absence == .stopped }
         sentences += stopped.compactMap(wipeWarning)
+        if !failures.isEmpty {
+            return restoreAccess(after: sentences, or: offer, mayStillServe: !down.isEmpty && !hosts.isEmpty)
+        }
         if case let safe = stopped.filter({ wipeWarning(for: $0) == nil }), !safe.isEmpty {
             if safe.contains(where: { down.contains($0) && recovery.replicas(of: $0).contains(where: safe.contains) }) {
                 sentences.append(
@@ -341,6 +389,20 @@ struct OperatorRequests {
             : language.localized("If these nodes are permanently lost, you can recover without them.")
         sentences += [condition, offer.text, language.localized("To start that recovery:")]
         return NextStep(language.sentences(sentences), command: offer.command)
+    }
+
+    /// With access to the hosts, rcdoctor can examine and start the servers, so giving them up comes second.
+    private func restoreAccess(after sentences: [String], or offer: NextStep?, mayStillServe: Bool) -> NextStep {
+        let request = language.localized("Restore that access, then run the repair again:")
+        var step = NextStep(language.sentences(sentences + [request]), command: examination.command())
+        guard let offer, let command = offer.command else { return step }
+        let doubt = language.localized("A host that is unreachable from here may still be serving clients.")
+        let condition = language.localized("Only if these nodes are permanently lost, recover without them:")
+        step.alternative = NextStep.Alternative(
+            language.sentences([mayStillServe ? doubt : "", offer.text, condition]),
+            command: command
+        )
+        return step
     }
 
     /// Without a running master, a reset would make the Sentinels forget all replicas.

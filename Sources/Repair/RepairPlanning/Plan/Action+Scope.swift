@@ -20,7 +20,9 @@ extension Action {
     package var scope: Scope {
         switch self {
         case .set(let name, _): Self.scope(ofSetting: name)
-        case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore), .onHost(.putBackEdits): .files
+        case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore), .onHost(.putBackEdits), .saveKeys,
+            .clearFile:
+            .files
         case .setUser: [.access, .data]
         case .deleteUser: .access
         case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary: .data
@@ -29,7 +31,7 @@ extension Action {
             [.data, .roles]
         case .forget, .flushSlots, .openSlots, .setEpoch, .sentinelRemove: .roles
         case .onHost(.edit), .onHost(.start): [.data, .files]
-        case .killScript, .flushScripts, .loadLibrary, .saveCopy: []
+        case .killScript, .flushScripts, .loadLibrary, .saveCopy, .disconnectSubscribers: []
         case .unknown: [.data, .access, .roles, .files]
         }
     }
@@ -41,7 +43,8 @@ extension Action {
         case .set, .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
             .sentinelMonitor, .replicate, .replicaOf, .switchOver, .meet, .forget, .reset, .deleteSlots, .flushSlots,
             .assignSlot, .openSlots, .closeSlots, .setEpoch, .saveNodesConf, .unpause, .killScript, .flushScripts,
-            .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .unknown:
+            .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .saveKeys, .clearFile,
+            .disconnectSubscribers, .unknown:
             false
         }
     }

@@ -73,6 +73,12 @@ package enum Action: Sendable, Hashable {
     case onHost(HostOperation)
     /// Backs up the node's dataset, and changes nothing.
     case saveCopy
+    /// BGSAVE on a master that has imported keys, and has no AOF.
+    case saveKeys
+    /// BGSAVE or BGREWRITEAOF on a node without keys, so that a restart brings no old keys back.
+    case clearFile(DataFile)
+    /// CLIENT KILL TYPE pubsub.
+    case disconnectSubscribers
     /// Any other command: it may do anything.
     case unknown([CommandWord])
 
@@ -120,6 +126,9 @@ package enum Action: Sendable, Hashable {
         case .move(let move): move.argv
         case .onHost(let work): work.argv
         case .saveCopy: .plain("SAVE-COPY")
+        case .saveKeys: .plain("SAVE-KEYS")
+        case .clearFile(let file): .plain("CLEAR-FILE", file.rawValue)
+        case .disconnectSubscribers: .plain("CLIENT", "KILL", "TYPE", "pubsub")
         case .erase(let argv), .shutDown(let argv), .unknown(let argv): argv
         }
     }
@@ -155,7 +164,8 @@ package enum Action: Sendable, Hashable {
         case .set, .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
             .failover, .replicate, .promote, .sentinelFailover, .forget, .reset, .addSlots, .addSlotRange, .deleteSlots,
             .flushSlots, .assignSlot, .openSlots, .closeSlots, .setEpoch, .bumpEpoch, .saveNodesConf, .unpause,
-            .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .onHost, .saveCopy, .unknown:
+            .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .onHost, .saveCopy, .saveKeys,
+            .clearFile, .disconnectSubscribers, .unknown:
             nil
         }
     }
@@ -220,6 +230,9 @@ package enum Action: Sendable, Hashable {
             case "FUNCTION DELETE": .deleteLibrary(text(2))
             case "SHUTDOWN" where text(1).uppercased() != "ABORT": .shutDown(argv)
             case "SAVE-COPY": .saveCopy
+            case "SAVE-KEYS": .saveKeys
+            case "CLEAR-FILE": DataFile(rawValue: text(1)).map(Action.clearFile)
+            case "CLIENT KILL" where argv == Action.disconnectSubscribers.argv: .disconnectSubscribers
             case "CLUSTER FLUSHSLOT", "DEBUG": .erase(argv)
             // MIGRATE deletes only what the target has confirmed.
             case "MIGRATE": nil

@@ -69,6 +69,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var advice: [Advice] = []
     /// The advice for notices, which reports show but which is not part of the plan.
     var noticeAdvice: [Advice] = []
+    /// The shell commands after which the receivers of keys would no longer make the plan destructive.
+    package internal(set) var remedies: [String] = []
     /// See `RepairRequest.goal`; it is derived from the journal, and so is not saved.
     var goal = RepairGoal()
 
@@ -187,6 +189,7 @@ extension RepairPlan {
             let findings = step.action == .saveCopy ? unfiltered : open
             return !step.origin.isRequest && findings.isDisjoint(with: step.findings)
         }
+        removeNeedlessSaves()
     }
 
     /// The plan of a further round, without destructive steps; nil if all of its steps have been tried.

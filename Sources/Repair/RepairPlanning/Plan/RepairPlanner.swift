@@ -57,7 +57,10 @@ package struct RepairPlanner {
             leftToRecovery: findingsLeftToRecovery(recoveryPlan)
         )
         plan = findingPlanner.makePlan()
-        if selection == nil { plan.postponeDefeatedRepairs(in: examination) }
+        if selection == nil {
+            plan.postponeDefeatedRepairs(in: examination)
+            postponeRepairsUntilBackup()
+        }
         plan.steps = recoveryPlan.steps + plan.steps
         plan.advice += recoveryPlan.advice
 
@@ -102,6 +105,14 @@ package struct RepairPlanner {
     }
 
     // MARK: - Before the review
+
+    private mutating func postponeRepairsUntilBackup() {
+        for finding in examination.repairsAwaitingBackup {
+            plan.steps.removeAll { $0.findings.contains(finding.id) }
+            let message = examination.language.localized("This repair waits for the backup of the source's RDB file.")
+            plan.advise(finding, message: message)
+        }
+    }
 
     private mutating func adviseIfRepairsAreBlocked() {
         guard let blocker = examination.diagnosis.blockers.first(where: { $0.blocks(.repairs) }) else { return }

@@ -34,6 +34,10 @@ extension RepairStep: Codable {
         let pause: Gate.Pause?
         let mayChangeFileMode: Bool?
         let forUpgrade: Bool?
+        let endsOutage: Bool?
+        let addsMember: Bool?
+        let plannedMove: Bool?
+        let bestEffort: Bool?
         let source: String?
     }
 
@@ -53,7 +57,10 @@ extension RepairStep: Codable {
             newSlotOwner: record.successor,
             backsUpDataFiles: record.savesFiles ?? false,
             handover: record.handover,
-            isForUpgrade: record.forUpgrade ?? false
+            isForUpgrade: record.forUpgrade ?? false,
+            endsOutage: record.endsOutage ?? false,
+            addsMember: record.addsMember ?? false,
+            isPlannedMove: record.plannedMove ?? false
         )
         guards = record.guards
         verification = Verification(
@@ -68,6 +75,7 @@ extension RepairStep: Codable {
         ordering = Ordering(
             isFallback: record.isAlternative ?? false,
             isPartOfRecovery: record.restoresNodes ?? false,
+            isBestEffort: record.bestEffort ?? false,
             passwordStage: record.stage
         )
         impact = Impact(
@@ -112,6 +120,10 @@ extension RepairStep: Codable {
             pause: impact.writePause,
             mayChangeFileMode: impact.mayChangeFileMode ? true : nil,
             forUpgrade: parameters.isForUpgrade ? true : nil,
+            endsOutage: parameters.endsOutage ? true : nil,
+            addsMember: parameters.addsMember ? true : nil,
+            plannedMove: parameters.isPlannedMove ? true : nil,
+            bestEffort: ordering.isBestEffort ? true : nil,
             source: customRuleFile
         )
         try record.encode(to: encoder)

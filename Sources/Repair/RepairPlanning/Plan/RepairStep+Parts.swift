@@ -25,6 +25,8 @@ extension RepairStep {
         ///
         /// Only planning needs this value, so it is not saved.
         package var isDispensable = false
+        /// Whether the plan goes on if the step is refused or fails; the command then names what is left undone.
+        package var isBestEffort = false
         /// The stage of a password change; an undo reverts and saves one stage at a time, the highest first.
         package var passwordStage: Int?
     }
@@ -60,6 +62,12 @@ extension RepairStep {
         package var handover: Handover?
         /// For a failover: whether the old master is restarted with a newer version right afterwards.
         var isForUpgrade = false
+        /// For a failover: see `Gate.Terms.endsOutage`.
+        var endsOutage = false
+        /// For CLUSTER REPLICATE: see `Gate.Terms.addsMember`.
+        var addsMember = false
+        /// For a migration: whether it is planned work, and not the repair of an open slot or of stray keys.
+        package var isPlannedMove = false
         /// For an undo: whether the original step may never have run, so that an error reply is not a failure.
         package var mayHaveNothingToUndo = false
     }
@@ -77,6 +85,8 @@ extension RepairStep {
         package var fence: WriteFence?
         /// Nil if any of the successors may be promoted.
         package var choice: SentinelChoice?
+
+        var possibleSuccessors: [NodeName] { choice.map { [$0.replica] } ?? successors.keys.sorted() }
 
         private enum CodingKeys: String, CodingKey {
             case master, successors, editedFiles, fence, choice

@@ -8,6 +8,8 @@ package enum StepOrigin: Sendable, Hashable {
         case failover
         case set
         case rebalance
+        /// The step saves the keys that other steps have migrated.
+        case save
         case setPassword = "--new-password-file"
         case retirePassword = "--retire"
         /// The step finishes what an interrupted run has begun.

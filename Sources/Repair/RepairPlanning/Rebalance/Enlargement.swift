@@ -1,7 +1,5 @@
 import ClusterModel
-import Derivations
 import Examination
-import Facts
 import Localization
 import Nodes
 import RuleFormat
@@ -48,34 +46,9 @@ struct Enlargement {
 
     func becomesReplica(_ node: NodeSample) -> Bool { pairs.contains { $0.replica.name == node.name } }
 
-    /// Why clients would be worse off on an added node that has neither slots nor a master yet.
+    /// The added nodes that have keys, although they have neither slots nor a master yet.
     var obstacles: [any Refusal] {
-        guard let model = members.owners.first(where: { !members.isAdded($0) }) else { return [] }
-        let newcomers = members.added.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
-        let links = pairs.flatMap { [($0.replica, $0.master), ($0.master, $0.replica)] }.filter {
-            members.isAdded($0.0)
-        }
-        return newcomers.compactMap { difference(of: $0, from: model) }
-            + links.compactMap { examination.authentication?.check(.replication, from: $0.name, to: $1.name).refusal }
-    }
-
-    private func difference(of node: NodeSample, from model: NodeSample) -> RebalanceObstacle? {
-        func missing(_ names: (DetailFacts) -> [String]) -> [String] {
-            guard let wanted = model.details.map(names), let own = node.details.map(names) else { return [] }
-            return wanted.filter { !own.contains($0) }
-        }
-        if node.info?.databases.isEmpty == false, node.nodes?.myself?.openSlots.isEmpty == true {
-            return .hasKeys(node.name)
-        }
-        if node.isOpen(to: "default"), !model.isOpen(to: "default") { return .lacksPassword(node.name) }
-        if case let users = missing({ $0.users.map(\.user) }), !users.isEmpty {
-            return .lacksUsers(node.name, users: users)
-        }
-        if case let modules = missing({ $0.modules.map(\.name) }), !modules.isEmpty {
-            return .lacksModules(node.name, modules: modules)
-        }
-        let allUseAOF = members.all.allSatisfy { members.isAdded($0) || $0.info?["aof_enabled"] == "1" }
-        return allUseAOF && node.info?["aof_enabled"] == "0" ? .lacksAOF(node.name) : nil
+        members.added.filter(\.hasKeysWithoutSlots).map { RebalanceObstacle.hasKeys($0.name) }
     }
 
     /// Introduces the added nodes, and waits until all nodes know each other and the new replicas have synced.
@@ -104,6 +77,7 @@ struct Enlargement {
         let replicating = pairs.compactMap { replica, master -> RepairStep? in
             guard var step = builder.replicate(master, on: replica) else { return nil }
             step.guards = [Condition(replica.name, kind: .noKeys)]
+            step.parameters.addsMember = true
             if hasSeveralHosts, examination.host(of: replica) == examination.host(of: master) {
                 step.impact.add(warning: language.localized("the replica is on the same host as its master"))
             }

@@ -82,4 +82,10 @@ struct RebalanceMembers {
 extension NodeSample {
     /// Whether the node's own line in CLUSTER NODES has the master flag.
     var isClusterMaster: Bool { nodes?.myself?.isMaster == true }
+
+    /// Whether the node is a master that has keys, although it neither owns nor imports a slot.
+    var hasKeysWithoutSlots: Bool {
+        isClusterMaster && servedSlots.isEmpty && info?.databases.isEmpty == false
+            && nodes?.myself?.openSlots.isEmpty == true
+    }
 }

@@ -51,14 +51,14 @@ struct RebalancePlanner {
 
     /// The steps, which have not passed the gate yet.
     func steps() throws(PlanningError) -> [RepairStep] {
-        let removal = Removal(members: members, builder: builder, examination: examination)
+        let removal = Removal(members: members, builder: builder, goal: goal, examination: examination)
         let resumed = unfinishedTransfers
         try PlanningError.requireNone(of: obstacles(resuming: resumed ?? []))
         try PlanningError.requireNone(of: enlargement.obstacles + removal.obstacles)
         // The replicas of a shard join the master that takes its last slot.
         var transfers = if let resumed { resumed } else { try newTransfers() }
         transfers.sort { need(of: $0) > need(of: $1) }
-        try PlanningError.requireNone(of: obstacles(to: transfers))
+        try PlanningError.requireNone(of: obstacles(to: transfers) + laggingReplicas(besides: transfers))
 
         var moves = transfers.flatMap { builder.moves(of: $0, sizes: sizes, masters: heirs) }
         if members.owners.count >= 3, heirs.count < 3, !moves.isEmpty {
@@ -67,17 +67,49 @@ struct RebalancePlanner {
             )
             moves[0].impact.add(warning: warning)
         }
-        let libraries = transfers.filter(\.target.servedSlots.isEmpty).flatMap(builder.libraries)
+        let libraries = transfers.flatMap(builder.libraries)
         func heir(of master: NodeSample) -> NodeSample? {
             transfers.last { $0.source.name == master.name }?.target
                 ?? heirs.min { members.stayingReplicas(of: $0).count < members.stayingReplicas(of: $1).count }
         }
         var steps =
-            try enlargement.steps(builder) + libraries.grouped { [$0.node.text, $0.libraryName] }.compactMap(\.first)
-            + removal.preparation + moves + removal.steps(heir: heir, after: enlargement)
+            try clearedFiles(before: transfers) + enlargement.steps(builder)
+            + libraries.grouped { [$0.node.text, $0.libraryName] }.compactMap(\.first) + removal.preparation + moves
+        steps += missedSaves(besides: transfers) + removal.steps(heir: heir, after: enlargement)
         // Slots can't return to a node that has left. The opposite request reverts a change of members.
         if !request.namedNodes.isEmpty { for index in steps.indices { steps[index].undo = nil } }
         return steps
+    }
+
+    /// Rewrites the files of the nodes that are about to get their first keys.
+    private func clearedFiles(before transfers: [SlotTransfer]) -> [RepairStep] {
+        let newcomers = (transfers.map(\.target) + enlargement.pairs.map(\.replica)).filter {
+            $0.servedSlots.isEmpty && $0.info?.databases.isEmpty == true
+        }
+        return newcomers.grouped(by: \.name).compactMap(\.first).flatMap { node in
+            OldDataFiles(of: node, in: examination).harmful.map { builder.clear($0, on: node) }
+        }
+    }
+
+    /// The saves that a run on another host did not get to, where INFO shows that.
+    private func missedSaves(besides transfers: [SlotTransfer]) -> [RepairStep] {
+        guard builder.origin.isRequest else { return [] }
+        let targets = Set(transfers.map(\.target.name))
+        return heirs.filter { !targets.contains($0.name) && $0.hasNeverSavedItsImports }.map {
+            .saveKeys(on: $0.name, origin: .request(.resume), in: examination.language)
+        }
+    }
+
+    /// The replicas that still lack the keys of an earlier run; before further keys move, the executor waits for them.
+    private func laggingReplicas(besides transfers: [SlotTransfer]) -> [any Refusal] {
+        let receivers = goal.unconfirmedReceivers.filter { name in !transfers.contains { $0.target.name == name } }
+        guard !receivers.isEmpty else { return [] }
+        do {
+            let state = try ServiceState(examination)
+            return receivers.compactMap(examination.member).flatMap(state.onlineReplicas).compactMap(state.syncObstacle)
+        } catch {
+            return [RequestObstacle.unreadableScan(error)]
+        }
     }
 
     /// Sorts the transfers of a source so that the last one goes to a master with few replicas, on other hosts.
@@ -199,5 +231,19 @@ struct RebalancePlanner {
 extension RepairStep {
     fileprivate var libraryName: String {
         if case .loadLibrary(.libraryCode(_, let name)) = action { name } else { "" }
+    }
+}
+
+extension NodeSample {
+    /// Whether the server relies on its RDB file, has imported keys, and has forked to save only for its replicas.
+    fileprivate var hasNeverSavedItsImports: Bool {
+        guard let server = ServerState(self), server.savesRDB, !server.writesAOF, let details,
+            case let imports = details.calls(of: ["restore-asking"]), imports > 0,
+            details.calls(of: ["bgsave"]) == 0
+        else { return false }
+        let info = server.info
+        let saves = info.integer("rdb_saves") ?? (info["rdb_last_bgsave_time_sec"] == "-1" ? 0 : .max)
+        let diskSyncs = server.value(of: "repl-diskless-sync") == "yes" ? 0 : info.integer("sync_full") ?? 0
+        return saves <= diskSyncs && info.integer("rdb_changes_since_last_save") ?? 0 >= imports
     }
 }

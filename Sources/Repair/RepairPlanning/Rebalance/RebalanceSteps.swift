@@ -29,7 +29,16 @@ struct RebalanceSteps {
         return step
     }
 
-    /// Copies the function libraries of the source that a master lacks before it gets its first slots.
+    func clear(_ file: DataFile, on node: NodeSample) -> RepairStep {
+        let title = examination.language.localized(
+            "run \(file.command) on the empty node, so that a restart brings no old keys back"
+        )
+        var step = step(.clearFile(file), on: node, title: title)
+        step.guards = [Condition(node.name, kind: .noKeys)]
+        return step
+    }
+
+    /// Copies the function libraries of the source that the target lacks.
     func libraries(for transfer: SlotTransfer) -> [RepairStep] {
         let present = transfer.target.details?.libraries.map(\.name) ?? []
         let title = examination.language.localized("copy the library from \(transfer.source.name)")
@@ -51,9 +60,12 @@ struct RebalanceSteps {
             \(target.name)
             """
         )
-        return transfer.slots.parts(of: Self.slotsPerStep).map { part in
+        // An atomic migration can be cancelled at any time, and each one makes the source fork.
+        let isAtomic = ServerState(source).flatMap { ServerState(target)?.migratesAtomically(from: $0) } == true
+        return transfer.slots.parts(of: isAtomic ? HashSlot.count : Self.slotsPerStep).map { part in
             let move = SlotMove(.slots, slots: part, source: from, target: to, others: others)
             var step = RepairStep(origin: origin, findings: [finding], title: title, move: move)
+            step.parameters.isPlannedMove = true
             step.guards = [Condition(target.name, kind: .stateOK)]
             step.verification.checks = members.all.map { Condition($0.name, kind: .slotsBelong(part, to: to.id)) }
             step.verification.timeout = .seconds(30)

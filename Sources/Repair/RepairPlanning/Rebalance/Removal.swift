@@ -10,6 +10,7 @@ struct Removal {
 
     let members: RebalanceMembers
     let builder: RebalanceSteps
+    let goal: RepairGoal
     let examination: Examination
 
     private var language: Language { examination.language }
@@ -30,8 +31,7 @@ struct Removal {
 
     /// Why the removal would drop keys, or make a master refuse writes.
     var obstacles: [any Refusal] {
-        let withStrayKeys = leaving.filter { $0.isClusterMaster && $0.servedSlots.isEmpty }
-            .filter { $0.info?.databases.isEmpty == false && $0.nodes?.myself?.openSlots.isEmpty == true }
+        let withStrayKeys = leaving.filter(\.hasKeysWithoutSlots)
         guard withStrayKeys.isEmpty else { return withStrayKeys.map { RebalanceObstacle.strayKeys($0.name) } }
         let weakened = members.owners.filter { master in
             !members.isLeaving(master) && members.replicas(of: master).contains(where: members.isLeaving)
@@ -81,7 +81,29 @@ struct Removal {
         }
         let title = language.localized("restore the setting")
         let changed = migratingNodes + nodesChangedEarlier
-        return steps + changed.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+        steps += changed.map { builder.step(.set(Self.replicaMigration, .text("yes")), on: $0, title: title) }
+        return steps + members.removed.flatMap(cleanUp)
+    }
+
+    /// What CLUSTER RESET leaves behind: subscribers that would get no more messages, and files with old keys.
+    private func cleanUp(_ node: NodeSample) -> [RepairStep] {
+        let isLeaving = members.isLeaving(node)
+        guard isLeaving || node.info?.databases.isEmpty == true else { return [] }
+        let files = OldDataFiles(of: node, in: examination)
+        // INFO does not show what a file holds, so a node that has left is clean once it has written the file again.
+        var steps = files.removable.map { builder.clear($0, on: node) }.filter { step in
+            guard !isLeaving, case .clearFile(let file) = step.action else { return true }
+            return goal.isUnfinished(step) || !files.hasWrittenOnRequest(file)
+        }
+        let hasSubscribers = ["pubsub_channels", "pubsub_patterns"].contains { node.info?.isPositive($0) == true }
+        let disconnection = builder.step(
+            .disconnectSubscribers,
+            on: node,
+            title: language.localized("make the subscribers connect to a node that gets the messages")
+        )
+        if hasSubscribers, isLeaving || goal.isUnfinished(disconnection) { steps.insert(disconnection, at: 0) }
+        for index in steps.indices { steps[index].ordering.isBestEffort = true }
+        return steps
     }
 
     /// The removed nodes that have the temporary setting from an interrupted run, and so differ from the others.

@@ -39,14 +39,18 @@ struct Member: Equatable {
         guard !formed.isEmpty else {
             let peers = examination.peersByHeardAddress()
             let reasons = Dictionary(facts.map { ($0.node, $0.reason) }) { first, _ in first }
-            return nodes.map { node in
-                let absence = reasons[node.name]
-                let sign = signOfLife(
-                    heardBy: peers[node.endpoint],
-                    isAbsent: absence != nil || silent.contains(node.name)
-                )
-                return Member(address: node.name, absence: absence, signOfLife: sign)
-            }
+            // Only the log of their master names these replicas.
+            let logged = examination.awaitedReplicas.keys.filter { name in !nodes.contains { $0.name == name } }
+            let unscanned = logged.sorted().map { Member(address: $0, absence: .neverReached) }
+            return unscanned
+                + nodes.map { node in
+                    let absence = reasons[node.name]
+                    let sign = signOfLife(
+                        heardBy: peers[node.endpoint],
+                        isAbsent: absence != nil || silent.contains(node.name)
+                    )
+                    return Member(address: node.name, absence: absence, signOfLife: sign)
+                }
         }
         let reasons = Dictionary(facts.map { ($0.id, $0.reason) }) { first, _ in first }
         let claimed = examination.claimedSlots

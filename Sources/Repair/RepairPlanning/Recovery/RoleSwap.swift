@@ -95,6 +95,7 @@ struct RoleSwap {
     private func handBack(to address: PeerAddress) -> [RepairStep] {
         let passwords = credentials(of: replica.name, for: master)
         var failover = step(on: replica.name, title: "make \(master) the master again", action: .switchOver(address))
+        failover.parameters.endsOutage = true
         failover.guards = [Condition(master, kind: .linkUp)]
         failover.verification.checks = [Condition(master, kind: .isMaster), Condition(replica.name, kind: .linkUp)]
         failover.verification.timeout = .seconds(30)

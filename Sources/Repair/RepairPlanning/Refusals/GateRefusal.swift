@@ -30,6 +30,8 @@ package enum GateRefusal: Refusal {
     case partialView(PartialView)
     case slots(SlotRefusal)
     case promotion(PromotionRefusal)
+    case receiver(ReceiverObjection)
+    case dataFile(DataFileObstacle)
 
     package func text(in language: Language) -> String {
         switch self {
@@ -151,6 +153,10 @@ package enum GateRefusal: Refusal {
         case .slots(let refusal):
             refusal.text(in: language)
         case .promotion(let refusal):
+            refusal.text(in: language)
+        case .receiver(let refusal):
+            refusal.text(in: language)
+        case .dataFile(let refusal):
             refusal.text(in: language)
         }
     }

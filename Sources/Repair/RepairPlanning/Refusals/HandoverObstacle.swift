@@ -23,15 +23,14 @@ enum HandoverObstacle: Refusal {
                 "The master \(master) has no replica that could replace it. Add a replica on a host that stays up."
             )
         case .noEligibleReplica(let master, let obstacles):
-            language.sentences(
-                [language.localized("No replica of \(master) can be promoted.")]
-                    + obstacles.map { $0.text(in: language) }
-            )
-        case .unfitCandidate(let obstacle):
+            // An obstacle may end with a command, which must stay alone on its line.
             language.sentences([
-                obstacle.text(in: language),
-                language.localized("Sentinel could promote that replica unless its replica-priority is 0."),
+                language.localized("No replica of \(master) can be promoted."),
+                obstacles.map { $0.text(in: language) }.joined(separator: "\n"),
             ])
+        case .unfitCandidate(let obstacle):
+            obstacle.text(in: language) + "\n"
+                + language.localized("Sentinel could promote that replica unless its replica-priority is 0.")
         case .unclearReplica(let names, let count):
             language.localized(
                 "'\(names.joined(separator: ","))' matches \(count, "server"). Specify the replica as HOST:PORT."
@@ -65,7 +64,7 @@ enum PromotionObstacle: Refusal {
     case noFailoverCommand
     case forbiddenBySetting(NodeName, setting: String)
     case ownKeys(NodeName)
-    case differentUser(String, master: NodeName, replica: NodeName)
+    case receiver(ReceiverObjection)
     case drained(NodeName)
     case unfinishedAOF(NodeName)
     case mayLoseData(Gate.Verdict)
@@ -82,13 +81,8 @@ enum PromotionObstacle: Refusal {
             language.localized("The replica \(replica) is configured with \(setting).")
         case .ownKeys(let replica):
             language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
-        case .differentUser(let user, let master, let replica):
-            language.localized(
-                """
-                The ACL user \"\(user)\" of \(master) is missing or different on \(replica), so clients of that user \
-                could be refused after a failover.
-                """
-            )
+        case .receiver(let objection):
+            objection.text(in: language)
         case .drained(let replica):
             language.localized("The replica \(replica) is being drained, too.")
         case .unfinishedAOF(let node):

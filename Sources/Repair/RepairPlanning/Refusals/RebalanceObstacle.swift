@@ -19,10 +19,6 @@ enum RebalanceObstacle: Refusal, Equatable {
     case notInClusterMode(NodeName)
     case noAddress(NodeName, peer: NodeName)
     case hasKeys(NodeName)
-    case lacksPassword(NodeName)
-    case lacksUsers(NodeName, users: [String])
-    case lacksModules(NodeName, modules: [String])
-    case lacksAOF(NodeName)
 
     func text(in language: Language) -> String {
         switch self {
@@ -74,20 +70,6 @@ enum RebalanceObstacle: Refusal, Equatable {
             language.localized("\(peer) can't reach \(node) at that address. Specify the address that the nodes use.")
         case .hasKeys(let node):
             language.localized("\(node) holds keys, and only an empty server can be added.")
-        case .lacksPassword(let node):
-            language.localized(
-                "\(node) requires no password, unlike the cluster. Give it the passwords of the other nodes."
-            )
-        case .lacksUsers(let node, let users):
-            language.localized(
-                "\(node) lacks these ACL users, whose clients it would reject: \(language.names(users))."
-            )
-        case .lacksModules(let node, let modules):
-            language.localized("\(node) lacks these modules of the cluster: \(language.names(modules)).")
-        case .lacksAOF(let node):
-            language.localized(
-                "\(node) writes no AOF, unlike the other nodes. Set appendonly to yes in its config file."
-            )
         }
     }
 }

@@ -11,6 +11,7 @@ package enum SlotRefusal: Refusal, Equatable {
     case differentClusters(source: NodeName, target: NodeName)
     case hiddenKeys(NodeName, keys: Int)
     case keysHiddenFromClusterTool(NodeName)
+    case oversizedKey(OversizedKey)
 
     package func text(in language: Language) -> String {
         switch self {
@@ -41,6 +42,8 @@ package enum SlotRefusal: Refusal, Equatable {
                 + "in any slot)."
         case .keysHiddenFromClusterTool(let node):
             "\(node) has hidden keys in slots that it does not own, and redis-cli would miss them."
+        case .oversizedKey(let key):
+            key.text(in: language)
         }
     }
 }

@@ -62,7 +62,9 @@ package struct RepairGoal: Sendable, Hashable {
     func hasSaved(like step: RepairStep) -> Bool {
         // Before it saves appendonly, `set` repeats the running value in order to wait for the AOF.
         let keepsValue = step.origin == .request(.set) && step.undo == nil
-        guard step.action.rewritesFile || step.isSentinelSetting || keepsValue else { return false }
+        guard step.action.rewritesFile || step.isSentinelSetting || keepsValue || step.ordering.isBestEffort else {
+            return false
+        }
         return recorded.last { $0.step.isSameWork(as: step) }?.isComplete == true
     }
 
@@ -78,7 +80,7 @@ package struct RepairGoal: Sendable, Hashable {
         let migrations = migrations(in: examination)
         // The repair of an open slot might close the slot in the other direction.
         if !migrations.isEmpty { steps = [] }
-        let ending = restoredSettings(in: examination) + savedFiles(in: examination)
+        let ending = restoredSettings(in: examination) + savedFiles(in: examination) + pendingSaves(in: examination)
         let missing = ending.filter { step in !steps.contains { $0.isSameWork(as: step) } }
         steps = migrations + monitoredGroups(in: examination) + pendingEdits(in: examination) + steps + missing
         guard steps != plan.steps else { return }
@@ -122,7 +124,7 @@ package struct RepairGoal: Sendable, Hashable {
             $0.usesProcedure(named: ChooseMaster.name) && $0.nodes.contains(master)
         }
         if let loop { return ChooseMaster().plan(loop, in: examination).options.first?.steps }
-        return try? Maintenance.failback([master]).plan(in: examination).steps
+        return try? Maintenance.failback([master]).plan(in: examination, towards: self).steps
     }
 
     // MARK: - Other states
@@ -139,6 +141,31 @@ package struct RepairGoal: Sendable, Hashable {
             }
         }
         return destinations
+    }
+
+    /// The saves of migrated keys that an earlier run did not get to.
+    func pendingSaves(in examination: Examination) -> [RepairStep] {
+        let receivers = Set(recorded.filter(\.mayHaveRun).compactMap(\.step.move?.target.node))
+        return unfinished.map(\.step).filter {
+            $0.action == .saveKeys && receivers.contains($0.node) && examination.member($0.node) != nil
+        }.map { .saveKeys(on: $0.node, origin: Self.origin, in: examination.language) }
+    }
+
+    /// The masters whose last migration was cut short, so that their replicas may lack its keys.
+    var unconfirmedReceivers: [NodeName] {
+        let moves = recorded.filter { $0.mayHaveRun && $0.step.move != nil }.grouped { $0.step.move?.target.node }
+        return moves.compactMap(\.last).filter { !$0.hasRun }.compactMap(\.step.move?.target.node)
+    }
+
+    /// Whether an earlier run has planned this step, and has not completed it.
+    func isUnfinished(_ step: RepairStep) -> Bool { unfinished.contains { $0.step.isSameWork(as: step) } }
+
+    /// Whether a plan goes on with the work of the earlier runs, apart from saving files.
+    package func isContinued(by plan: RepairPlan) -> Bool {
+        let findings = Set(recorded.flatMap(\.step.findings))
+        let work = plan.steps.filter { !$0.action.rewritesFile && !$0.ordering.isBestEffort }
+        // The steps that the goal adds have the origin of a request.
+        return work.isEmpty || work.contains { $0.origin.isRequest || !findings.isDisjoint(with: $0.findings) }
     }
 
     /// The slot migrations of the repairs that were cut short, while their slots are still with their two masters.
@@ -259,6 +286,7 @@ package struct RepairGoal: Sendable, Hashable {
     private func goalStep(like earlier: RepairStep) -> RepairStep {
         var step = goalStep(earlier.action, on: earlier.node, title: earlier.title)
         step.parameters.fileRewrite = earlier.parameters.fileRewrite
+        step.parameters.isPlannedMove = earlier.parameters.isPlannedMove
         step.undo = earlier.undo
         return step
     }

@@ -214,6 +214,7 @@ extension RepairStep {
             step.guards = undo.nodesRequiredEmpty.map { Condition($0, kind: .noKeys) }
             step.verification.checks = [action.completion(on: node)].compactMap(\.self)
             step.ordering.passwordStage = ordering.passwordStage
+            step.parameters.isPlannedMove = parameters.isPlannedMove
             return step
         }
     }

@@ -76,6 +76,13 @@ struct SlotCheck: SafetyCheck {
         if keys > 0 || move.kind == .slots {
             verdict.refuse(LinkCheck(state: state).formatIncompatibility(from: source, at: target))
         }
+        if move.kind == .slots, to.migratesAtomically(from: from) {
+            verdict.warn(language.localized("\(source) forks for an atomic slot migration"))
+        } else if let bytes = state.slotSizes?.largestKeyBytes(in: move.slots) {
+            let timeouts = nodes.values.compactMap { $0.value(of: "cluster-node-timeout").flatMap { Int($0) } }
+            let key = OversizedKey(bytes: bytes, on: source, nodeTimeout: .milliseconds(timeouts.min() ?? 15_000))
+            verdict.refuse(key.map { .slots(.oversizedKey($0)) })
+        }
         guard keys > 0 else { return }
         let bytes = keys.times(from.bytesPerKey(in: move.slots, measured: state.slotSizes))
         verdict.refuse(to.memoryShortage(for: bytes, name: target).map(GateRefusal.memory))

@@ -155,13 +155,17 @@ package struct ClusterState: Sendable {
         case .addSlotRange(let slots): nodes[node]?.slots.formUnion(SlotSet(range: slots))
         case .openSlots(let slots, let isImporting, _):
             if !isImporting { nodes[node]?.migrating.formUnion(slots) }
+        case .loadLibrary(.libraryCode(let source, let name)):
+            let code = nodes[source]?.libraries?[name]
+            nodes[node]?.libraries?[name] = code
         case .flushSlots: nodes[node]?.giveUp(.all)
         // A server that is stopped may be restarted at once, so it keeps its role.
         case .shutDown: break
         case .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
             .sentinelMonitor, .meet, .forget, .reset, .deleteSlots, .assignSlot, .closeSlots, .setEpoch,
             .bumpEpoch, .saveNodesConf, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary,
-            .onHost(.restore), .onHost(.putBackEdits), .saveCopy, .unknown:
+            .onHost(.restore), .onHost(.putBackEdits), .saveCopy, .saveKeys, .clearFile, .disconnectSubscribers,
+            .unknown:
             break
         }
     }

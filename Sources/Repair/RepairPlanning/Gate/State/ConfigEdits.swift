@@ -268,7 +268,8 @@ extension Action {
         case .rewriteConfig, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove, .sentinelMonitor, .failover,
             .replicate, .sentinelFailover, .meet, .forget, .reset, .addSlots, .addSlotRange, .deleteSlots, .flushSlots,
             .assignSlot, .openSlots, .closeSlots, .setEpoch, .bumpEpoch, .saveNodesConf, .unpause, .killScript,
-            .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .unknown:
+            .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .move, .onHost, .saveCopy, .saveKeys,
+            .clearFile, .disconnectSubscribers, .unknown:
             []
         }
     }

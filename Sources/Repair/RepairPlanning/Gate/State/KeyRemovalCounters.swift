@@ -26,6 +26,9 @@ package struct KeyRemovalCounters: Sendable {
 
     var hasRemovals: Bool { removals > 0 || deletions > 0 }
 
+    /// Whether a client has run a command that may remove keys.
+    package var hasClientRemovals: Bool { hasRemovals || hasFlushes }
+
     package init() {}
 
     /// Reads the `stats` and `commandstats` sections of INFO.

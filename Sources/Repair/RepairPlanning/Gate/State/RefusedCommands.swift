@@ -28,7 +28,7 @@ struct RefusedCommands {
     }
 
     func refusal(of step: RepairStep) -> RefusedCommand? {
-        guard step.hostOperation == nil, step.action != .saveCopy else { return nil }
+        guard step.hostOperation == nil, step.action != .saveCopy, !step.ordering.isBestEffort else { return nil }
         if let move = step.move {
             guard let refusal = refusal(of: ["MIGRATE"], on: move.source.node) else { return nil }
             // Empty slots need no MIGRATE, and recent servers can migrate slots that are not open by themselves.

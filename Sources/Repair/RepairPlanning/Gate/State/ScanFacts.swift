@@ -63,6 +63,21 @@ final class ScanFacts: Sendable {
         }
     }
 
+    /// Nil unless running nodes were queried.
+    var outlook: Outlook? { examination?.outlook }
+
+    func objection(to differences: [ReceiverDifference]) -> ReceiverObjection {
+        ReceiverObjection(differences: differences, examination: examination)
+    }
+
+    /// Why a running server lacks the memory to fork; nil unless that is known.
+    func obstacle(toForking node: NodeName) -> BackupObstacle? {
+        guard let examination, let server = examination.member(node) else { return nil }
+        return withWarningOnFailure("the memory of the hosts can't be checked") {
+            try HostMemory(examination).obstacle(toForking: server)
+        }
+    }
+
     var files: ConfigEdits? {
         cachedFiles.withLock { files in
             if files == nil, let examination { files = ConfigEdits(examination.store, language: examination.language) }

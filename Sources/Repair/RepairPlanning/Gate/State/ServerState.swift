@@ -18,7 +18,7 @@ package struct ServerState: Sendable {
     /// A soft reset keeps the node ID and the epoch; a hard reset or the loss of nodes.conf discards both.
     private(set) var hasBeenMember = false
     private var view: ClusterNodes?
-    private var importing = SlotSet()
+    private(set) var importing = SlotSet()
     var migrating = SlotSet()
     private(set) var keys = 0
     private(set) var hasKeysOutsideDatabase0 = false
@@ -27,8 +27,8 @@ package struct ServerState: Sendable {
     private var dataset = 0
     private var limit = 0
     private(set) var showsLimit = false
-    private var policy = "noeviction"
-    private var evicts: Bool { policy != "noeviction" }
+    private(set) var evictionPolicy = EvictionPolicy(name: nil)
+    private var evicts: Bool { evictionPolicy.scope != .none }
     /// The latest reply to INFO.
     private(set) var info: InfoText
     /// The settings at the time of the scan, and the values that actions have set since.
@@ -36,13 +36,21 @@ package struct ServerState: Sendable {
     private var changedSettings: [String: String] = [:]
     /// Whether the node reported `cluster_state:fail` in the scan, and so rejects all writes.
     private(set) var seesClusterDown = false
+    /// Whether a connection without AUTH is refused; nil if unknown.
+    private(set) var requiresPassword: Bool?
+    /// The code of each function library, by its name; nil if the libraries could not be listed.
+    var libraries: [String: Secret]? = [:]
 
     /// Nil unless the node has replied to INFO.
     init?(_ node: NodeSample) {
         guard let info = node.info else { return nil }
         self.init(info, view: node.nodes, cluster: node.clusterInfo)
         config = node.config
-        if let details = node.details { removals = KeyRemovalCounters(info, commandStats: details.commandStats) }
+        requiresPassword = node.authRequired
+        guard let details = node.details else { return }
+        removals = KeyRemovalCounters(info, commandStats: details.commandStats)
+        let listed = Dictionary(details.libraries.map { ($0.name, $0.code) }) { first, _ in first }
+        libraries = listed.count < info.integer("number_of_libraries") ?? 0 ? nil : listed
     }
 
     package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
@@ -65,7 +73,7 @@ package struct ServerState: Sendable {
         dataset = info.integer("used_memory_dataset") ?? used
         limit = info.integer("maxmemory") ?? 0
         showsLimit = info["maxmemory"] != nil
-        policy = info["maxmemory_policy"] ?? "noeviction"
+        evictionPolicy = EvictionPolicy(name: info["maxmemory_policy"])
         guard let view, let own = view.myself else { return }
         id = own.id
         masterID = own.masterID
@@ -97,16 +105,27 @@ package struct ServerState: Sendable {
         return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
     }
 
+    var hasSettings: Bool { config?["save"] != nil }
+
     /// The running value of a setting, by its canonical name; nil if the value is unknown or secret.
-    func value(of name: String) -> String? { changedSettings[name] ?? config?[name]?.text }
+    func value(of name: String) -> String? {
+        // INFO shows the memory settings even where CONFIG GET is denied.
+        if name == "maxmemory-policy", config?[name] == nil { return changedSettings[name] ?? info["maxmemory_policy"] }
+        return changedSettings[name] ?? config?[name]?.text
+    }
 
-    var writesAOF: Bool { value(of: "appendonly").map { $0 == "yes" } ?? (info.integer("aof_enabled") == 1) }
+    /// Whether the two servers are known to want different passwords for the default user.
+    func hasOtherPassword(than other: ServerState) -> Bool {
+        if let own = requiresPassword, let others = other.requiresPassword, own != others { return true }
+        guard let own = config?["requirepass"]?.secret, let others = other.config?["requirepass"]?.secret else {
+            return false
+        }
+        return own != others
+    }
 
-    /// Whether the server is known to write its RDB file at save points or when a signal stops it.
-    var savesRDB: Bool {
-        guard let savePoints = value(of: "save") else { return false }
-        return !savePoints.isEmpty
-            || ShutdownBehavior.settingNames.contains { ShutdownBehavior(options: $0, value: value(of:)).savesRDB }
+    /// The names of the loaded modules, except Lua, which only Valkey 9.1 and later list as one.
+    var modules: Set<String> {
+        Set(info.entries(in: "modules").compactMap { InfoPairs($0.value)["name"] }).subtracting(["lua"])
     }
 
     /// Whether two servers have the same `dir`, and nothing shows that they run on different hosts or in containers.
@@ -120,7 +139,7 @@ package struct ServerState: Sendable {
     mutating func set(_ name: String, to value: String) {
         changedSettings[name] = value
         if name == "maxmemory" { limit = SettingText.bytes(value) ?? limit }
-        if name == "maxmemory-policy" { policy = value }
+        if name == "maxmemory-policy" { evictionPolicy = EvictionPolicy(name: value) }
     }
 
     mutating func giveUp(_ moved: SlotSet) {
@@ -157,6 +176,13 @@ package struct ServerState: Sendable {
         case "cluster-require-full-coverage": seesClusterDown
         default: false
         }
+    }
+
+    /// Whether the node rejects writes, because it has no memory left or can't write its files.
+    var isUnableToStore: Bool {
+        let stopsAfterFailedSave = hasSavePoints && value(of: "stop-writes-on-bgsave-error") == "yes"
+        return rejectsWrites(becauseOf: "maxmemory") || rejectsWrites(becauseOf: "appendonly")
+            || stopsAfterFailedSave && rejectsWrites(becauseOf: "save")
     }
 
     /// Whether this process has received a replication stream, or a command that changed its role.
@@ -205,7 +231,16 @@ package struct ServerState: Sendable {
         return sizes.bytes(in: some) / measuredKeys
     }
 
+    /// Whether the node gets slots by an atomic migration, instead of by MIGRATE.
+    ///
+    /// With a maxmemory it gets them by MIGRATE, since only then can the keys be measured in advance.
+    package func migratesAtomically(from source: ServerState) -> Bool {
+        limit == 0 && [version, source.version].allSatisfy { $0?.hasSoundAtomicMigration == true }
+    }
+
     // MARK: - Memory
+
+    var hasMemoryLimit: Bool { limit > 0 }
 
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
     package func memoryShortage(for bytes: Int, name: NodeName) -> MemoryShortage? {
@@ -224,7 +259,7 @@ package struct ServerState: Sendable {
         if setting == "import-mode" { return value == "no" ? eviction(name, above: nearlyFull) : nil }
         var changed = self
         changed.set(setting, to: value)
-        let exposesMoreKeys = policy.hasPrefix("volatile") && changed.policy.hasPrefix("allkeys")
+        let exposesMoreKeys = changed.evictionPolicy.scope > evictionPolicy.scope
         let isTighter = changed.evicts != evicts || exposesMoreKeys || limit == 0 || changed.limit < limit
         if isTighter, setting == "maxmemory", !evicts || keys == 0, changed.limit > 0, used > changed.limit {
             return .wouldRejectWrites(name, used: used, limit: changed.limit)
@@ -264,5 +299,4 @@ package struct ServerState: Sendable {
         guard mayEvictKeys, used > mark else { return nil }
         return .wouldEvict(name, used: used, limit: limit)
     }
-
 }

@@ -13,6 +13,8 @@ struct UnqueriedMembers: Sendable {
     private(set) var nodes: [NodeName] = []
     /// By server: the hosts of Sentinels that are connected to the server, and whose ports are unknown.
     private var sentinelHosts: [NodeName: Set<String>] = [:]
+    /// See `Examination.awaitedReplicas`.
+    private(set) var awaitedReplicas: [NodeName: NodeName] = [:]
     /// The datasets at the time of the scan.
     private var copies = Copies()
 
@@ -26,7 +28,9 @@ struct UnqueriedMembers: Sendable {
         let unseen = examination.sample.nodes.filter {
             Self.mayBeRunningUnseen($0, isHeard: peers[$0.endpoint] != nil, in: examination)
         }
-        nodes = unseen.map(\.name).filter { !excluded.contains($0) && examination.lost?.contains($0) != true }
+        let names = (unseen.map(\.name).filter { !excluded.contains($0) } + examination.awaitedReplicas.keys.sorted())
+        nodes = names.withoutDuplicates.filter { examination.lost?.contains($0) != true }
+        awaitedReplicas = examination.awaitedReplicas
         // A Sentinel that has responded lists its peers.
         guard !examination.sample.nodes.contains(where: \.isSentinel) else { return }
         let guessed = examination.sample.guessedServers.filter { $0.sought == .sentinel }.map(\.address.host)
@@ -47,6 +51,7 @@ struct UnqueriedMembers: Sendable {
     /// The addresses of those that may belong to the replication group of a server.
     func names(beside server: NodeName) -> [NodeName] {
         nodes.filter { node in
+            if let master = awaitedReplicas[node] { return master == server }
             let group = copies.shard(of: node).map(\.node)
             return group.count == 1 || group.contains(server)
         }

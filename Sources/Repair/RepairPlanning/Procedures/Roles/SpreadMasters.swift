@@ -34,7 +34,9 @@ struct SpreadMasters: Procedure {
         do {
             let planner = try HandoverPlanner(examination, origin: .rule(id: finding.rule.id), finding: finding.id)
             try PlanningError.requireNone(of: planner.state.obstacles)
-            return ProcedureResult(steps: planner.spread())
+            let steps = planner.spread()
+            let advice = steps.isEmpty ? examination.notesOnMastersHeldBack(in: examination.language) : []
+            return ProcedureResult(steps: steps, advice: advice)
         } catch {
             return ProcedureResult(advice: [error.text(in: examination.language)])
         }

@@ -1,0 +1,52 @@
+/// A bug of some server releases that a plan has to avoid or to work around.
+///
+/// The numbers are those of issues and pull requests in redis/redis and valkey-io/valkey.
+package enum ServerBug: Sendable, CaseIterable {
+    /// A late bus packet can make the server delete the keys of a newly assigned slot (Redis #12564).
+    ///
+    /// Measured with `redis-cli --cluster reshard`: 7.0.15, 7.2.0, 7.2.2 and 7.2.3 lose keys, 7.0.10 and 7.2.4 do not.
+    case dropsImportedSlot
+    /// The writers of the old master keep waiting for ten seconds after a cluster failover. Measured on 6.2.6.
+    case staysPausedAfterFailover
+    /// An atomic slot migration applies the writes that arrive meanwhile to another database (Valkey #4952).
+    case atomicMigrationMixesDatabases
+    /// An atomic slot migration drops the pending entries of a stream whose messages were trimmed (Valkey #4973).
+    case atomicMigrationDropsPendingEntries
+    /// An atomic slot migration does not forward MSETEX (Valkey #4951).
+    case atomicMigrationSkipsMSETEX
+    /// The source of an atomic slot migration may accept an outdated claim, and delete the slot's keys (Valkey #5534).
+    case atomicMigrationAcceptsStaleClaim
+
+    /// The affected releases, as ranges of `ServerVersion.number`.
+    private var releases: (flavour: Flavour, numbers: [Range<Int>]) {
+        switch self {
+        case .dropsImportedSlot: (.redis, [70_013..<70_204])
+        case .staysPausedAfterFailover: (.redis, [60_200..<70_000])
+        case .atomicMigrationMixesDatabases: (.valkey, [90_000..<90_007, 90_100..<90_103])
+        case .atomicMigrationSkipsMSETEX: (.valkey, [90_100..<90_105])
+        case .atomicMigrationDropsPendingEntries, .atomicMigrationAcceptsStaleClaim:
+            (.valkey, [90_000..<90_009, 90_100..<90_105, 90_200..<90_202])
+        }
+    }
+
+    fileprivate var corruptsAtomicMigration: Bool {
+        switch self {
+        case .dropsImportedSlot, .staysPausedAfterFailover: false
+        case .atomicMigrationMixesDatabases, .atomicMigrationDropsPendingEntries, .atomicMigrationSkipsMSETEX,
+            .atomicMigrationAcceptsStaleClaim:
+            true
+        }
+    }
+
+    package func affects(_ version: ServerVersion) -> Bool {
+        version.flavour == releases.flavour && releases.numbers.contains { $0.contains(version.number) }
+    }
+}
+
+extension ServerVersion {
+    /// Whether the server has CLUSTER MIGRATESLOTS, and none of the bugs by which that command loses data.
+    package var hasSoundAtomicMigration: Bool {
+        guard isValkey(atLeast: 90_000), !isDevelopment else { return false }
+        return !ServerBug.allCases.contains { $0.corruptsAtomicMigration && $0.affects(self) }
+    }
+}

@@ -1,0 +1,168 @@
+import ClusterModel
+import Derivations
+import Localization
+
+/// Compares a server that is to get keys with the server that holds them.
+struct ReceiverComparison {
+    /// The queries that one of the two servers has not answered, so that a part of the comparison is missing.
+    struct Gaps {
+        let holder: NodeName
+        let receiver: NodeName
+        let queries: [String]
+
+        func text(in language: Language) -> String {
+            language.localized(
+                """
+                rcdoctor compared \(receiver) with \(holder) only in part, because it can't read \
+                \(language.names(queries)) on both
+                """
+            )
+        }
+    }
+
+    private let transfer: Effects.Transfer
+    private let holder: ServerState
+    private let receiver: ServerState
+    private let state: ClusterState
+
+    /// Nil unless both servers are running.
+    init?(_ transfer: Effects.Transfer, in state: ClusterState) {
+        guard let holder = state.nodes[transfer.holder], let receiver = state.nodes[transfer.receiver] else {
+            return nil
+        }
+        self.transfer = transfer
+        self.holder = holder
+        self.receiver = receiver
+        self.state = state
+    }
+
+    var differences: [ReceiverDifference] {
+        let exposures = exposures
+        // A user with another password shows as both, and has one remedy.
+        let lockouts = lockouts.filter { lockout in
+            guard case .otherUser(let user) = lockout.kind else { return true }
+            return !exposures.contains(difference(.exposingUser(user)))
+        }
+        return exposures + lockouts + [modules, library, eviction, persistence].compactMap(\.self)
+    }
+
+    /// Whether a promotion ends an outage of writes, which matters more than how well the keys are kept.
+    var restoresWrites: Bool { transfer.kind == .promotion && holder.isUnableToStore && !receiver.isUnableToStore }
+
+    /// Nil if the comparison is complete.
+    var gaps: Gaps? {
+        let unknown: [(query: String, isUnknown: Bool)] = [
+            ("CONFIG GET (save points, databases)", !holder.hasSettings || !receiver.hasSettings),
+            ("ACL LIST (users)", state.facts.outlook != nil && !knowsUsers),
+            (
+                "FUNCTION LIST (libraries)",
+                transfer.kind == .slots && (holder.libraries == nil || receiver.libraries == nil)
+            ),
+        ]
+        let queries = unknown.filter(\.isUnknown).map(\.query)
+        return queries.isEmpty ? nil : Gaps(holder: transfer.holder, receiver: transfer.receiver, queries: queries)
+    }
+
+    private func difference(_ kind: ReceiverDifference.Kind, on node: NodeName? = nil, aligning names: [String] = [])
+        -> ReceiverDifference
+    {
+        let settings = names.compactMap { name in
+            holder.value(of: name).map { ReceiverDifference.Setting(name: name, value: $0) }
+        }
+        return ReceiverDifference(
+            kind: kind,
+            holder: transfer.holder,
+            receiver: node ?? transfer.receiver,
+            settings: settings
+        )
+    }
+
+    // MARK: - Clients
+
+    private var knowsUsers: Bool {
+        [transfer.holder, transfer.receiver].allSatisfy { state.facts.outlook?.knowsUsers(of: $0) == true }
+    }
+
+    /// Whether an earlier step has changed a user, so that the scan no longer shows who may connect.
+    private var hasChangedUsers: Bool {
+        [transfer.holder, transfer.receiver].contains { state.changedEntries[$0]?.contains(where: \.isUser) == true }
+    }
+
+    private var lockouts: [ReceiverDifference] {
+        guard !hasChangedUsers else { return [] }
+        let modelled = state.facts.outlook?.lockouts(after: transfer.holder, by: transfer.receiver) ?? []
+        let known = modelled.map { lockout in
+            switch lockout {
+            case .user(let name): difference(.otherUser(name))
+            case .setting(let name): difference(.turnsClientsAway(setting: name), aligning: [name])
+            }
+        }
+        let isPasswordDifferent = !knowsUsers && receiver.hasOtherPassword(than: holder)
+        return known + (isPasswordDifferent ? [difference(.otherPassword)] : [])
+    }
+
+    /// The receiver's replicas get the keys too. A promotion gives the keys to no server that lacked them.
+    private var exposures: [ReceiverDifference] {
+        guard transfer.kind != .promotion, !hasChangedUsers else { return [] }
+        func shard(of master: NodeName) -> [NodeName] {
+            [master] + state.copies.attachedReplicas(of: master).map(\.node)
+        }
+        let holders = shard(of: transfer.holder)
+        let requirePasswords = holders.allSatisfy { state.nodes[$0]?.requiresPassword != false }
+        return shard(of: transfer.receiver).compactMap { node in
+            if let user = state.facts.outlook?.exposingUser(of: node, unlike: holders) {
+                return difference(.exposingUser(user), on: node)
+            }
+            let isOpen = state.nodes[node]?.requiresPassword == false
+            return isOpen && requirePasswords && holder.requiresPassword == true
+                ? difference(.exposingUser("default"), on: node) : nil
+        }
+    }
+
+    private var modules: ReceiverDifference? {
+        let missing = holder.modules.subtracting(receiver.modules)
+        return missing.isEmpty ? nil : difference(.missingModules(missing.sorted()))
+    }
+
+    /// A replica gets the libraries of its master, and a rebalance copies those that a master lacks.
+    private var library: ReceiverDifference? {
+        guard transfer.kind == .slots, let wanted = holder.libraries, let own = receiver.libraries else { return nil }
+        let name = wanted.keys.sorted().first { name in own[name].map { $0 != wanted[name] } == true }
+        return name.map { difference(.otherLibrary($0)) }
+    }
+
+    // MARK: - Keys
+
+    private var eviction: ReceiverDifference? {
+        let (before, after) = (holder.evictableKeys, receiver.evictableKeys)
+        let evictsSameKeys = before == after || holder.hasOnlyExpiringKeys && before != .none && after != .none
+        guard !evictsSameKeys else { return nil }
+        var names: [String] = []
+        if holder.value(of: "maxmemory-policy") != receiver.value(of: "maxmemory-policy") {
+            names.append("maxmemory-policy")
+        }
+        let isPolicyEnough = before == .none && holder.evictionPolicy.scope == .none
+        if holder.hasMemoryLimit != receiver.hasMemoryLimit, !isPolicyEnough { names.append("maxmemory") }
+        return difference(after > before ? .startsEvicting : .stopsEvicting, aligning: names)
+    }
+
+    private var persistence: ReceiverDifference? {
+        guard !holder.mayLoseAnyKey else { return nil }
+        if receiver.writesAOF {
+            return holder.writesAOF && isAOFUnsaved(transfer.receiver) && !isAOFUnsaved(transfer.holder)
+                ? difference(.unsavedAOF) : nil
+        }
+        if holder.writesAOF { return difference(.noAOF, aligning: ["appendonly"]) }
+        guard holder.hasSettings, receiver.hasSettings else { return nil }
+        if holder.hasSavePoints, !receiver.hasSavePoints { return difference(.noRDB, aligning: ["save"]) }
+        guard holder.savesAtShutdown, !receiver.savesAtShutdown else { return nil }
+        return difference(.noRDB, aligning: ["shutdown-on-sigterm"])
+    }
+
+    /// Whether the server's config file was read, and would not enable the AOF at the next start.
+    private func isAOFUnsaved(_ node: NodeName) -> Bool {
+        let entry = ConfigEntry.setting("appendonly")
+        guard state.changedEntries[node]?.contains(entry) != true else { return false }
+        return state.facts.files?.differingEntries(of: node, for: .rewriteConfig).contains(entry) == true
+    }
+}
