@@ -39,6 +39,29 @@ extension RealClusters {
             }
         }
 
+        @Test("a master that leaves keeps its file until the migrated keys are saved")
+        func fileOfSource() async throws {
+            try await GrowingCluster.with(settings: Self.rdb) { growing in
+                let (cluster, spare) = (growing.cluster, growing.spares[0])
+                try #require(try await cluster.doctor(growing.addition).exit == 0)
+                func fileSize() throws -> Int {
+                    try Data(contentsOf: URL(filePath: spare.directory.file("dump.rdb"))).count
+                }
+                let size = try fileSize()
+                let removal = ["rebalance", cluster[0].name, "--remove", spare.name, "--apply", "--yes"]
+                for server in growing.servers { try server.execute("ACL", "SETUSER", "default", "-bgsave") }
+                let denied = try await cluster.doctor(removal)
+                #expect(denied.exit == 1 && denied.text.contains("keeps its data file"), "\(denied.text)")
+
+                for server in growing.servers { try server.execute("ACL", "SETUSER", "default", "+bgsave") }
+                let repeated = try await cluster.doctor(removal)
+                #expect(repeated.exit == 0, "\(repeated.text)")
+                #expect(try fileSize() < size)
+                try await growing.crash(cluster[1])
+                #expect(try growing.lostKeys() == [])
+            }
+        }
+
         @Test("a repeated command saves the keys of a run that was killed, from any host", arguments: [false, true])
         func killedBeforeSave(hasJournal: Bool) async throws {
             try await GrowingCluster.with(settings: Self.rdb) { growing in
@@ -72,7 +95,8 @@ extension RealClusters {
                 #expect(try source.calls(of: "migrate") == migrations, "\(postponed.text)")
                 let unpaused = try await cluster.doctor(fix + ["--only", "clients/clients-paused"])
                 let closed = try await cluster.doctor(fix)
-                #expect([postponed.exit, unpaused.exit, closed.exit] == [1, 1, 0], "\(unpaused.text)\(closed.text)")
+                let statuses = [postponed, unpaused, closed].map(\.exit)
+                #expect(statuses == [1, 1, 0], "\(unpaused.text)\(closed.text)")
                 try await growing.crash(target)
                 #expect(try target.ask("CLUSTER", "COUNTKEYSINSLOT", "0").integer == 40)
             }

@@ -12,6 +12,8 @@ extension RealClusters {
             let cluster: [String]
             let spare: [String]
             var isRefused = false
+            /// A value of `appendonly` that only the running spare has.
+            var unsavedAOF: String?
         }
 
         private static let aof = ["appendonly yes"]
@@ -19,6 +21,23 @@ extension RealClusters {
         private static let differences = [
             Difference(testDescription: "no AOF", cluster: aof, spare: ["save 3600 1"]),
             Difference(testDescription: "no persistence", cluster: ["save 3600 1"], spare: []),
+            Difference(
+                testDescription: "no AOF, and a policy without a limit",
+                cluster: aof + ["maxmemory-policy allkeys-lru"],
+                spare: ["maxmemory-policy allkeys-lru"]
+            ),
+            Difference(
+                testDescription: "an AOF that is not in the config file",
+                cluster: ["save 3600 1"],
+                spare: [],
+                unsavedAOF: "yes"
+            ),
+            Difference(
+                testDescription: "an AOF that is only in the config file",
+                cluster: ["save 3600 1"],
+                spare: aof + ["save 3600 1"],
+                unsavedAOF: "no"
+            ),
             Difference(testDescription: "eviction", cluster: aof, spare: cache),
             Difference(testDescription: "no eviction", cluster: cache, spare: aof, isRefused: true),
             Difference(
@@ -39,6 +58,10 @@ extension RealClusters {
         func remedy(_ difference: Difference) async throws {
             try await GrowingCluster.with(settings: difference.cluster, spareSettings: difference.spare) { growing in
                 let (cluster, spare) = (growing.cluster, growing.spares[0])
+                if let value = difference.unsavedAOF {
+                    try spare.execute("CONFIG", "SET", "appendonly", value)
+                    try await wait(for: "the AOF") { try spare.info("aof_rewrite_in_progress") == "0" }
+                }
                 let consent = difference.isRefused ? ["--allow", "destructive"] : []
                 let refused = try await cluster.doctor(growing.addition + consent)
                 #expect(refused.exit == 3, "\(refused.text)")
@@ -49,6 +72,8 @@ extension RealClusters {
                     let run = try await cluster.shell(command)
                     try #require(run.exit == 0, "\(command): \(run.text)")
                 }
+
+                #expect(try cluster.members.map { try $0.calls(of: "config|set") } == [0, 0, 0])
 
                 let run = try await cluster.doctor(growing.addition)
                 try #require(run.exit == 0, "\(run.text)")

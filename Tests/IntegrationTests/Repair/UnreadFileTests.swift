@@ -72,6 +72,20 @@ extension RealClusters {
             }
         }
 
+        @Test("the line of a user is replaced in a private config file, even if it quotes the name")
+        func quotedUser() async throws {
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in [#"user "app" on >first ~* +@all"#] }) {
+                group in
+                _ = try makePrivate(group.members)
+                try group.directory.write("second-pass", to: "new")
+                let change = ["--for", "app", "--new-password-file", group.directory.file("new"), "--apply", "--yes"]
+                let run = try await group.doctor(["password", group[0].name] + change)
+                try #require(run.exit == 0, "\(run.text)")
+                #expect(try await group[0].restartCleanly())
+                #expect(try group[0].ask("AUTH", "app", "second-pass").string == "OK")
+            }
+        }
+
         private func setting(_ name: String, of server: TestServer) throws -> String? {
             try server.ask("CONFIG", "GET", name)[name]?.string
         }

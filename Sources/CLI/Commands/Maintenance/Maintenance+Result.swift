@@ -32,7 +32,8 @@ extension Maintenance {
         case .set(let request):
             let setting = request.arguments.map(ShellWord.quoted).joined(separator: " ")
             return TerminalText.paragraph(
-                style.localized("All servers run with \(setting)."),
+                request.node.map { style.localized("\($0) runs with \(setting).") }
+                    ?? style.localized("All servers run with \(setting)."),
                 indent: 0,
                 width: style.width
             )

@@ -3,6 +3,7 @@ import ClusterModel
 import Examination
 import Localization
 import RepairPlanning
+import Samples
 
 struct SetCommand: MaintenanceCommand {
     static let configuration = CommandConfiguration(
@@ -37,10 +38,24 @@ struct SetCommand: MaintenanceCommand {
     @Argument(help: ArgumentHelp("A node or a Sentinel, the setting, and its value.", valueName: "target name value"))
     var arguments: [String] = []
 
-    func validate(operands: [String]) throws { _ = try request(for: operands) }
+    @Option(help: ArgumentHelp("Change only this server.", valueName: "name"))
+    var node: String?
 
-    func maintenance(for operands: [String], in examination: Examination) throws -> Maintenance {
-        let request = try request(for: operands)
+    func validate(operands: [String]) throws {
+        _ = try NodeSelection.names(in: [node].compactMap(\.self))
+        _ = try request(for: operands)
+    }
+
+    func maintenance(for operands: [String], in examination: Examination) async throws -> Maintenance {
+        var request = try request(for: operands)
+        if let node {
+            let nodes = try await NodeSelection(arguments: [node], in: examination).nodes
+            let servers = examination.sample.nodes.filter { !$0.isSentinel }.map(\.name)
+            guard nodes.count == 1, nodes.allSatisfy(servers.contains) else {
+                throw CommandError(.usage, localized: "--node takes one server. Name it as HOST:PORT.")
+            }
+            request.node = nodes.first
+        }
         try Self.asUsageError { try request.requireSetting(in: examination) }
         return .set(request)
     }

@@ -26,6 +26,12 @@ extension Outlook {
         }
     }
 
+    /// The setting by which `new` has fewer databases than `old`; nil if nothing shows that it has.
+    package func settingForMoreDatabases(on new: NodeName, asOn old: NodeName) -> String? {
+        let setting = servers[new]?.databasesSetting
+        return setting.flatMap { lockouts(after: old, by: new).contains(.setting($0)) ? $0 : nil }
+    }
+
     /// The first user through whom `new` gives access to keys that none of the `holders` gives; nil if unknown.
     package func exposingUser(of new: NodeName, unlike holders: [NodeName]) -> String? {
         let known = holders.compactMap { servers[$0]?.credentials.access }.filter(\.hasAllUsers)

@@ -7,6 +7,8 @@ package enum Shortfall: Sendable {
     /// A step that the plan goes on without was refused, or has failed.
     case skipped(RepairStep, cause: RepairError)
     case unwrittenAOF(NodeName, cause: RepairError)
+    /// A node that has left was not made to write its file again, because migrated keys are unsaved.
+    case keptFile(NodeName)
     /// A MIGRATE has timed out, and may have delivered these keys after clients had deleted them on its source.
     case revivedKeys([[UInt8]], target: NodeName, database: Int)
 
@@ -18,6 +20,13 @@ package enum Shortfall: Sendable {
             return language.sentences([Self.consequence(ofSkipping: step, in: language), cause.description])
         case .unwrittenAOF(let node, let cause):
             return language.sentences([Self.unsavedKeys(on: node, in: language), cause.description])
+        case .keptFile(let node):
+            return language.localized(
+                """
+                \(node) keeps its data file, which may be the only one with the migrated keys. Repeat the command when \
+                they are saved.
+                """
+            )
         case .revivedKeys(let keys, let target, let database):
             let lead = language.localized(
                 """
@@ -27,6 +36,14 @@ package enum Shortfall: Sendable {
             )
             let names = keys.map { String(decoding: $0.prefix(Self.maxShownKeyBytes), as: UTF8.self) }
             return ([lead] + names.map { "  " + ShellWord.quoted($0) }).joined(separator: "\n")
+        }
+    }
+
+    var leavesKeysUnsaved: Bool {
+        switch self {
+        case .skipped(let step, _): step.action == .saveKeys
+        case .unwrittenAOF: true
+        case .keptFile, .revivedKeys: false
         }
     }
 

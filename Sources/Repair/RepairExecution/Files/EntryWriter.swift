@@ -74,7 +74,7 @@ struct EntryWriter {
             lines.append(([name[...]] + words.prefix(count)).joined(separator: " "))
             words = words.dropFirst(count)
         }
-        return Self.appending(lines, to: Data(file.removing(name).bytes))
+        return Self.appending(lines.map { Array($0.utf8) }, to: Data(file.removing(name).bytes))
     }
 
     private func saving(user name: String, in contents: Data) async throws(RepairError) -> Data {
@@ -82,15 +82,17 @@ struct EntryWriter {
         guard try await value(of: "aclfile").isEmpty else { return contents }
         let running = try await aclLines()
         let others = contents.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).filter {
-            ACLRules(String(decoding: $0, as: UTF8.self))?.user != name
+            // A config file may quote the name.
+            ConfigFile(bytes: $0).value(of: "user")?.secret?.reveal().split(separator: " ").first != name[...]
         }
-        let own = running.filter { ACLRules($0)?.user == name }
+        let own = running.filter { ACLRules(String(decoding: $0, as: UTF8.self))?.user == name }
         return Self.appending(own, to: Data(others.joined(separator: [UInt8(ascii: "\n")])))
     }
 
-    private func aclLines() async throws(RepairError) -> [String] {
+    /// As bytes, because a key pattern need not be UTF-8.
+    private func aclLines() async throws(RepairError) -> [[UInt8]] {
         let reply = try await connections.send(RESPCommand("ACL", "LIST"), to: node)
-        guard let lines = reply.array?.compactMap(\.string) else {
+        guard let lines = reply.array?.compactMap(\.bytes) else {
             throw .node(.queryFailed(node, command: "ACL LIST", reply: reply.error))
         }
         return lines
@@ -110,8 +112,9 @@ struct EntryWriter {
         return reply[name]?.string
     }
 
-    private static func appending(_ lines: [String], to contents: Data) -> Data {
-        let isOpen = contents.last.map { $0 != UInt8(ascii: "\n") } ?? false
-        return contents + Data(((isOpen ? "\n" : "") + lines.map { $0 + "\n" }.joined()).utf8)
+    private static func appending(_ lines: [[UInt8]], to contents: Data) -> Data {
+        let newline = UInt8(ascii: "\n")
+        let isOpen = contents.last.map { $0 != newline } ?? false
+        return contents + Data((isOpen ? [newline] : []) + lines.flatMap { $0 + [newline] })
     }
 }

@@ -55,6 +55,7 @@ package struct RepairExecutor: Sendable {
     private let runner: ActionRunner
     private let verifier: StepVerifier
     private let vitalSigns: VitalSignsMonitor
+    private let unsavedKeys = UnsavedKeys()
 
     private var clock: any MonotonicClock { connections.clock }
 
@@ -117,6 +118,12 @@ package struct RepairExecutor: Sendable {
     func run(_ step: RepairStep, number: Int, mayLoseData: Bool, report: @escaping RepairRun.Report) async throws
         -> Outcome
     {
+        if case .clearFile = step.action, unsavedKeys.exist {
+            try journal.append(.dropped, for: step, number: number)
+            report(.shortfall(.keptFile(step.node)))
+            return .done
+        }
+        let report = unsavedKeys.observing(report)
         let started = clock.now
         var step = step
         var changedEntries: [ConfigEntry] = []

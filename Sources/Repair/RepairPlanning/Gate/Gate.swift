@@ -68,6 +68,9 @@ package struct Gate: Sendable {
     func judge(_ effects: Effects) -> Verdict {
         // Each comment says when the check refuses an action.
         let checks: [any SafetyCheck] = [
+            // Planned work would give keys to a server that exposes them, or that does not serve their clients.
+            // It precedes the findings about the same difference, because it prints the remedy.
+            ReceiverCheck(state: state),
             // A finding blocks all repairs, or the promotion of this replica.
             FindingCheck(state: state),
             // The scan has missed nodes that matter, a lost node is back, or a server would get an unusable address.
@@ -84,8 +87,6 @@ package struct Gate: Sendable {
             NodesConfCheck(state: state),
             // Keys would be deleted or hidden, the target of a migration can't hold them, or two clusters could merge.
             SlotCheck(state: state),
-            // Planned work would give keys to a server that exposes them, or that does not serve their clients.
-            ReceiverCheck(state: state),
             // A server lacks the memory to fork, or would overwrite a file that is not its own.
             DataFileCheck(state: state),
             // Never; this check only warns about the side effects of a rewritten file.

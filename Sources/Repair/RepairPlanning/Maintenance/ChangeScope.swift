@@ -12,8 +12,9 @@ struct ChangeScope {
     let servers: [NodeSample]
     let sentinels: [Copies.Sentinel]
 
+    /// - Parameter node: the only server to change, which need not have joined the cluster yet.
     /// - Throws: if a member can't be examined, or if the targets are Sentinels of several groups.
-    init(_ examination: Examination) throws(PlanningError) {
+    init(_ examination: Examination, only node: NodeName? = nil) throws(PlanningError) {
         let all = examination.copies.sentinels
         let seeds = Set(examination.servers.filter(\.isSeed).map(\.name))
         if seeds.isEmpty, Set(all.map(\.group)).count > 1 {
@@ -23,7 +24,14 @@ struct ChangeScope {
         let own = Self.serversOfTargets(in: examination)
         let foreign = Self.serversOfOtherGroups(in: examination)
         let isCluster = !examination.isOutsideCluster
-        servers = examination.servers.filter { isCluster || own.contains($0.name) }
+        if let node {
+            servers = examination.sample.nodes.filter { $0.name == node && !$0.isSentinel }
+        } else if isCluster, seeds.isEmpty, let outsider = Self.onlyTarget(in: examination) {
+            // A scan of an empty node goes on to the cluster that the node has probably left.
+            throw PlanningError(ScopeObstacle.outsider(outsider))
+        } else {
+            servers = examination.servers.filter { isCluster || own.contains($0.name) }
+        }
         sentinels = all.filter { own.contains($0.master) }
 
         let silent = examination.sample.nodes.filter { $0.state != .answered || $0.sentinel?.isComplete == false }
@@ -39,6 +47,11 @@ struct ChangeScope {
             throw PlanningError(ServiceObstacle.noMaster)
         }
         if !isCluster { try requireNoUnlistedReplica(in: examination) }
+    }
+
+    private static func onlyTarget(in examination: Examination) -> NodeName? {
+        let targets = examination.sample.nodes.filter(\.isSeed)
+        return targets.count == 1 && targets[0].state == .answered ? targets[0].name : nil
     }
 
     /// The servers of the Sentinel groups to which no target belongs; empty if the targets are Sentinels.

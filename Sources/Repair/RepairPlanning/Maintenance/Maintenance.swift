@@ -94,7 +94,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .spread: []
         case .failback(let nodes): [nodes.joined(separator: ",")]
         case .password(let request): request.arguments
-        case .set(let request): request.arguments
+        case .set(let request): request.arguments + (request.node.map { ["--node", $0.text] } ?? [])
         case .rebalance(let request): request.arguments
         case .undo: ["--undo"]
         }

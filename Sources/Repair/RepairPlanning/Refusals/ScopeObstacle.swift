@@ -3,6 +3,7 @@ import Localization
 
 /// Why a change of all members would miss some of them.
 enum ScopeObstacle: Refusal {
+    case outsider(NodeName)
     case severalGroups(masters: [NodeName])
     case unexaminedMembers([NodeName])
     case unreadableCounters(any Error)
@@ -10,6 +11,13 @@ enum ScopeObstacle: Refusal {
 
     func text(in language: Language) -> String {
         switch self {
+        case .outsider(let node):
+            language.localized(
+                """
+                \(node) is not a member of the cluster that rcdoctor has found. Name a member as the target, or use \
+                rcdoctor set with --node \(node) to change only this server.
+                """
+            )
         case .severalGroups(let masters):
             language.localized(
                 """

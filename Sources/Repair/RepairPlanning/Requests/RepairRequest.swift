@@ -121,7 +121,8 @@ package struct RepairRequest: Sendable, Hashable {
     package func supersedes(_ earlier: RepairRequest) -> Bool {
         switch (maintenance, earlier.maintenance) {
         case (nil, nil): lost != nil || selection?.rule == earlier.selection?.rule
-        case (.set(let request), .set(let other)): request.setting == other.setting
+        case (.set(let request), .set(let other)):
+            request.setting == other.setting && (request.node == nil || request.node == other.node)
         case (.password(let request), .password(let other)): request.user == other.user
         case (.rebalance, .rebalance): true
         case (.rebalance, nil): !earlier.goal.slotDestinations.isEmpty

@@ -25,14 +25,16 @@ struct SettingPlanner {
         self.request = request
         self.examination = examination
         files = ConfigEdits(examination.store, language: examination.language)
-        changes = try Self.servers(having: request.setting, in: examination).compactMap {
+        changes = try Self.servers(having: request.setting, only: request.node, in: examination).compactMap {
             SettingChange(of: request.setting, on: $0, to: request.value)
         }
     }
 
     /// The servers on which `set` changes a setting; throws if it refuses every value.
-    static func servers(having name: String, in examination: Examination) throws(PlanningError) -> [NodeSample] {
-        let servers = try ChangeScope(examination).servers
+    static func servers(having name: String, only node: NodeName? = nil, in examination: Examination)
+        throws(PlanningError) -> [NodeSample]
+    {
+        let servers = try ChangeScope(examination, only: node).servers
         if name.hasPrefix("cluster-"), examination.isOutsideCluster {
             throw PlanningError(SettingObstacle.noCluster(setting: name))
         }

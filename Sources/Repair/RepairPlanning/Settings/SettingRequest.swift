@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Examination
 import Samples
 import UserText
@@ -9,6 +9,8 @@ package struct SettingRequest: Sendable, Hashable, Codable {
     package let setting: String
     /// The value as the operator has written it, such as `4gb`.
     package let value: String
+    /// The only server to change; nil for all.
+    package var node: NodeName?
 
     /// - Throws: if `set` does not accept the setting, or no server accepts the value.
     package init(name: String, value: String) throws(PlanningError) {

@@ -27,7 +27,9 @@ struct ReceiverCheck: SafetyCheck {
             }
             if let gaps = comparison.gaps { verdict.warn(gaps.text(in: language)) }
         }
-        if !refused.isEmpty { verdict.refuse(.receiver(state.facts.objection(to: refused))) }
+        if !refused.isEmpty {
+            verdict.refuse(.receiver(state.facts.objection(to: refused + verdict.receiverDifferences)))
+        }
         for transfer in effects.transfers { verdict.refuse(refusedLogin(after: transfer, in: effects)) }
     }
 

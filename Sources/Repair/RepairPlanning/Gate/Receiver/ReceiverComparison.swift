@@ -43,7 +43,7 @@ struct ReceiverComparison {
             guard case .otherUser(let user) = lockout.kind else { return true }
             return !exposures.contains(difference(.exposingUser(user)))
         }
-        return exposures + lockouts + [modules, library, eviction, persistence].compactMap(\.self)
+        return exposures + lockouts + unstorableData + [library, eviction, persistence].compactMap(\.self)
     }
 
     /// Whether a promotion ends an outage of writes, which matters more than how well the keys are kept.
@@ -77,6 +77,11 @@ struct ReceiverComparison {
         )
     }
 
+    /// The master comes first.
+    private func shard(of master: NodeName) -> [NodeName] {
+        [master] + state.copies.attachedReplicas(of: master).map(\.node)
+    }
+
     // MARK: - Clients
 
     private var knowsUsers: Bool {
@@ -104,9 +109,6 @@ struct ReceiverComparison {
     /// The receiver's replicas get the keys too. A promotion gives the keys to no server that lacked them.
     private var exposures: [ReceiverDifference] {
         guard transfer.kind != .promotion, !hasChangedUsers else { return [] }
-        func shard(of master: NodeName) -> [NodeName] {
-            [master] + state.copies.attachedReplicas(of: master).map(\.node)
-        }
         let holders = shard(of: transfer.holder)
         let requirePasswords = holders.allSatisfy { state.nodes[$0]?.requiresPassword != false }
         return shard(of: transfer.receiver).compactMap { node in
@@ -119,9 +121,19 @@ struct ReceiverComparison {
         }
     }
 
-    private var modules: ReceiverDifference? {
-        let missing = holder.modules.subtracting(receiver.modules)
-        return missing.isEmpty ? nil : difference(.missingModules(missing.sorted()))
+    /// The receiver's replicas have to store the keys too, although they serve no clients yet.
+    private var unstorableData: [ReceiverDifference] {
+        let replicas = transfer.kind == .slots ? Array(shard(of: transfer.receiver).dropFirst()) : []
+        let modules = ([transfer.receiver] + replicas).compactMap { node in
+            let missing = holder.modules.subtracting(state.nodes[node]?.modules ?? holder.modules)
+            return missing.isEmpty ? nil : difference(.missingModules(missing.sorted()), on: node)
+        }
+        let databases = replicas.compactMap { node in
+            state.facts.outlook?.settingForMoreDatabases(on: node, asOn: transfer.holder).map {
+                difference(.turnsClientsAway(setting: $0), on: node, aligning: [$0])
+            }
+        }
+        return modules + databases
     }
 
     /// A replica gets the libraries of its master, and a rebalance copies those that a master lacks.
@@ -148,20 +160,30 @@ struct ReceiverComparison {
 
     private var persistence: ReceiverDifference? {
         guard !holder.mayLoseAnyKey else { return nil }
-        if receiver.writesAOF {
-            return holder.writesAOF && isAOFUnsaved(transfer.receiver) && !isAOFUnsaved(transfer.holder)
-                ? difference(.unsavedAOF) : nil
+        if holder.writesAOF, !receiver.writesAOF { return difference(.noAOF, aligning: ["appendonly"]) }
+        if holder.writesAOF || holder.savesRDB, let setting = settingThatChangesFile {
+            var difference = difference(.otherFileAfterRestart(setting: setting))
+            difference.settings = receiver.value(of: setting).map { [.init(name: setting, value: $0)] } ?? []
+            return difference
         }
-        if holder.writesAOF { return difference(.noAOF, aligning: ["appendonly"]) }
+        if receiver.writesAOF { return nil }
         guard holder.hasSettings, receiver.hasSettings else { return nil }
         if holder.hasSavePoints, !receiver.hasSavePoints { return difference(.noRDB, aligning: ["save"]) }
         guard holder.savesAtShutdown, !receiver.savesAtShutdown else { return nil }
         return difference(.noRDB, aligning: ["shutdown-on-sigterm"])
     }
 
-    /// Whether the server's config file was read, and would not enable the AOF at the next start.
-    private func isAOFUnsaved(_ node: NodeName) -> Bool {
-        let entry = ConfigEntry.setting("appendonly")
+    /// An unsaved setting by which the receiver would start from another file than it writes now, unlike the holder.
+    private var settingThatChangesFile: String? {
+        ["appendonly", "dir", "dbfilename"].first { name in
+            let isSameOnHolder = isUnsaved(name, on: transfer.holder) && holder.writesAOF == receiver.writesAOF
+            return isUnsaved(name, on: transfer.receiver) && !isSameOnHolder
+        }
+    }
+
+    /// Whether the server's config file was read, and has another value.
+    private func isUnsaved(_ setting: String, on node: NodeName) -> Bool {
+        let entry = ConfigEntry.setting(setting)
         guard state.changedEntries[node]?.contains(entry) != true else { return false }
         return state.facts.files?.differingEntries(of: node, for: .rewriteConfig).contains(entry) == true
     }

@@ -16,7 +16,8 @@ struct ReceiverDifference: Refusal, Hashable {
         case stopsEvicting
         case startsEvicting
         case noAOF
-        case unsavedAOF
+        /// The config file has another value, so a restart would not load the file that the server writes.
+        case otherFileAfterRestart(setting: String)
         case noRDB
     }
 
@@ -28,7 +29,7 @@ struct ReceiverDifference: Refusal, Hashable {
     let kind: Kind
     let holder: NodeName
     let receiver: NodeName
-    /// The values of the holder that would remove the difference.
+    /// The values that would remove the difference.
     var settings: [Setting] = []
 
     /// Whether no consent covers the difference. The operator may accept a risk to the keys, but not a broken service.
@@ -37,7 +38,7 @@ struct ReceiverDifference: Refusal, Hashable {
         case .otherUser, .otherPassword, .turnsClientsAway, .exposingUser, .missingModules, .otherLibrary,
             .stopsEvicting:
             true
-        case .startsEvicting, .noAOF, .unsavedAOF, .noRDB: false
+        case .startsEvicting, .noAOF, .otherFileAfterRestart, .noRDB: false
         }
     }
 
@@ -71,7 +72,12 @@ struct ReceiverDifference: Refusal, Hashable {
                 """
             )
         case .otherLibrary(let name):
-            language.localized("The function library \"\(name)\" has other code on \(receiver) than on \(holder).")
+            language.localized(
+                """
+                The function library \"\(name)\" has other code on \(receiver) than on \(holder). Compare both with \
+                FUNCTION LIST WITHCODE, and load the right one with FUNCTION LOAD REPLACE.
+                """
+            )
         case .stopsEvicting:
             language.localized(
                 """
@@ -83,9 +89,9 @@ struct ReceiverDifference: Refusal, Hashable {
             language.localized("At its maxmemory, \(receiver) would evict keys that \(holder) never evicts.")
         case .noAOF:
             language.localized("\(receiver) writes no AOF, unlike \(holder), so a restart would lose writes.")
-        case .unsavedAOF:
+        case .otherFileAfterRestart(let setting):
             language.localized(
-                "The config file of \(receiver) does not enable its AOF, so a restart would lose writes."
+                "The config file of \(receiver) has another value of \(setting), so a restart would lose writes."
             )
         case .noRDB:
             language.localized("\(receiver) does not save its keys as \(holder) does, so a restart would lose them.")

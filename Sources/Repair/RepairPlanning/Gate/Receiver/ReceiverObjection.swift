@@ -53,11 +53,13 @@ package struct ReceiverObjection: Refusal {
         case .otherUser(let user), .exposingUser(let user):
             return commands(aligning: user, of: difference, in: examination)
         case .otherLibrary(let name):
-            // The rebalance then copies the library of the holder.
+            // The rebalance then copies the holder's library. Where clients call a library, either version may be right.
+            guard examination.member(node)?.servedSlots.isEmpty == true else { return [] }
             return examination.clientCommands([["FUNCTION", "DELETE", name]], on: node)
-        case .unsavedAOF: return [command(setting: "appendonly", to: "yes", on: node, in: examination)]
+        case .otherFileAfterRestart(let name) where SettingRestriction(of: name) != nil:
+            return examination.clientCommands([["CONFIG", "REWRITE"]], on: node)
         case .otherPassword, .missingModules: return []
-        case .turnsClientsAway, .stopsEvicting, .startsEvicting, .noAOF, .noRDB:
+        case .turnsClientsAway, .stopsEvicting, .startsEvicting, .noAOF, .otherFileAfterRestart, .noRDB:
             return difference.settings.filter { !Self.needsRestart($0) }.flatMap { setting in
                 guard SettingRestriction(of: setting.name) != nil else {
                     return [command(setting: setting.name, to: setting.value, on: node, in: examination)]
@@ -76,7 +78,7 @@ package struct ReceiverObjection: Refusal {
         let needsShell = line.optionForMoreFiles == "--ssh" && !examination.hosts.canAccessHost(of: node)
         return line.command(
             "set",
-            arguments: [node.text, name, value, "--apply"].map(ShellWord.quoted),
+            arguments: [node.text, name, value, "--node", node.text, "--apply"].map(ShellWord.quoted),
             trailing: needsShell ? ["--ssh"] : []
         )
     }

@@ -43,5 +43,5 @@ extension ServerState {
     /// Whether the server is a cache, whose clients expect that any key may disappear.
     ///
     /// A report calls a server a cache if most keys expire. That is too little to give up the other keys unasked.
-    var mayLoseAnyKey: Bool { evictionPolicy.scope == .all || hasOnlyExpiringKeys }
+    var mayLoseAnyKey: Bool { evictableKeys == .all || hasOnlyExpiringKeys }
 }
