@@ -190,8 +190,11 @@ extension RealClusters {
                 try cluster.cutOffMove(of: 0)
                 let key = try #require(try source.ask("CLUSTER", "GETKEYSINSLOT", "0", "1").array?.first?.string)
                 try target.execute("CLIENT", "PAUSE", "600000", "WRITE")
-                let fix = try cluster.startDoctor(["fix", cluster[0].name, "--apply", "--yes"])
-                try await wait(for: "the MIGRATE") { try target.info("blocked_clients") == "1" }
+                let selection = ["--only", "slots/slot-migration-interrupted"]
+                let fix = try cluster.startDoctor(["fix", cluster[0].name, "--apply", "--yes"] + selection)
+                try await wait(for: "the MIGRATE") {
+                    try target.ask("CLIENT", "LIST").string?.contains("cmd=restore-asking") == true
+                }
                 // The target runs the commands that it has received only after the source has given up.
                 async let stall = target.askAll([["CLIENT", "UNPAUSE"], ["DEBUG", "SLEEP", "6"]])
                 #expect(try source.ask("DEL", key).integer == 1)
@@ -210,9 +213,10 @@ extension RealClusters {
             let executable = ServerExecutable.valkey91.realPath
             try await GrowingCluster.with(settings: ["appendonly yes"], executable: executable) { growing in
                 let (cluster, spare) = (growing.cluster, growing.spares[0])
-                let streams = [0, 5460].map(TestCluster.key(inSlot:))
-                for key in streams {
-                    try cluster[0].askAll([
+                let slots = Array(stride(from: 0, to: HashSlot.count, by: 1000))
+                let streams = slots.map(TestCluster.key(inSlot:))
+                for (slot, key) in zip(slots, streams) {
+                    try cluster.ownerAndOther(of: slot).owner.askAll([
                         ["XADD", key, "*", "job", "1"], ["XGROUP", "CREATE", key, "g", "0"],
                         ["XREADGROUP", "GROUP", "g", "c", "STREAMS", key, ">"], ["XTRIM", key, "MAXLEN", "0"],
                     ])
@@ -221,7 +225,7 @@ extension RealClusters {
                 try #require(run.exit == 0, "\(run.text)")
                 try await growing.crash(spare)
                 let pending = try streams.compactMap { try spare.ask("XPENDING", $0, "g").array?.first?.integer }
-                #expect(pending == [1])
+                #expect(Set(pending) == [1])
                 #expect(try growing.lostKeys() == [])
             }
         }

@@ -103,7 +103,7 @@ extension RealClusters {
                 let resume = try await group.doctor("fix", "--resume", "--yes")
                 #expect(resume.exit == 0, "\(resume.text)")
                 let saved = try group.members.map(File.init)
-                #expect(saved.allSatisfy { $0.text.contains("maxmemory 1gb") && $0.mode == 0o600 })
+                #expect(saved.allSatisfy { $0.text.contains("maxmemory 1073741824") && $0.mode == 0o600 })
             }
         }
 

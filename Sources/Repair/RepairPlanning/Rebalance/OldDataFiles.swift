@@ -30,9 +30,10 @@ struct OldDataFiles {
         return (mayAOFHaveKeys ? [.aof] : []) + (mayOwnRDBHaveKeys ? [.rdb] : [])
     }
 
-    /// Whether a client has made this process write the file.
+    /// Whether a client has made this process write the file, and nothing shows that keys were removed later.
     func hasWrittenOnRequest(_ file: DataFile) -> Bool {
-        node.details?.calls(of: [file.command.lowercased()]) ?? 0 > 0
+        let isOutdated = file == .rdb && node.info?.isPositive("rdb_changes_since_last_save") == true
+        return !isOutdated && node.details?.calls(of: [file.command.lowercased()]) ?? 0 > 0
     }
 
     private var writesAOF: Bool { dataset.process?.writesAOF == true }

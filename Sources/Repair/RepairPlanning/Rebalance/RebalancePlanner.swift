@@ -75,7 +75,8 @@ struct RebalancePlanner {
         var steps =
             try clearedFiles(before: transfers) + enlargement.steps(builder)
             + libraries.grouped { [$0.node.text, $0.libraryName] }.compactMap(\.first) + removal.preparation + moves
-        steps += missedSaves(besides: transfers) + removal.steps(heir: heir, after: enlargement)
+        let departure = removal.steps(heir: heir, after: enlargement)
+        steps += missedSaves(besides: transfers, before: departure) + departure
         // Slots can't return to a node that has left. The opposite request reverts a change of members.
         if !request.namedNodes.isEmpty { for index in steps.indices { steps[index].undo = nil } }
         return steps
@@ -92,10 +93,14 @@ struct RebalancePlanner {
     }
 
     /// The saves that a run on another host did not get to, where INFO shows that.
-    private func missedSaves(besides transfers: [SlotTransfer]) -> [RepairStep] {
+    private func missedSaves(besides transfers: [SlotTransfer], before departure: [RepairStep]) -> [RepairStep] {
         guard builder.origin.isRequest else { return [] }
         let targets = Set(transfers.map(\.target.name))
-        return heirs.filter { !targets.contains($0.name) && $0.hasNeverSavedItsImports }.map {
+        // A node that has left may have kept its file because its keys were not saved elsewhere.
+        let gone = members.removed.filter { !members.isLeaving($0) }.map(\.name)
+        let clearsKeptFile = departure.contains { $0.action == .clearFile(.rdb) && gone.contains($0.node) }
+        let unsaved = heirs.filter { clearsKeptFile ? $0.importsIntoRDB > 0 : $0.hasNeverSavedItsImports }
+        return unsaved.filter { !targets.contains($0.name) }.map {
             .saveKeys(on: $0.name, origin: .request(.resume), in: examination.language)
         }
     }
@@ -235,11 +240,16 @@ extension RepairStep {
 }
 
 extension NodeSample {
-    /// Whether the server relies on its RDB file, has imported keys, and has forked to save only for its replicas.
+    /// How many keys a server that relies on its RDB file has imported; zero for any other server.
+    fileprivate var importsIntoRDB: Int {
+        guard let server = ServerState(self), server.savesRDB, !server.writesAOF else { return 0 }
+        return details?.calls(of: ["restore-asking"]) ?? 0
+    }
+
+    /// Whether such a server has imported keys, and has forked to save only for its replicas.
     fileprivate var hasNeverSavedItsImports: Bool {
-        guard let server = ServerState(self), server.savesRDB, !server.writesAOF, let details,
-            case let imports = details.calls(of: ["restore-asking"]), imports > 0,
-            details.calls(of: ["bgsave"]) == 0
+        guard let server = ServerState(self), case let imports = importsIntoRDB, imports > 0,
+            details?.calls(of: ["bgsave"]) == 0
         else { return false }
         let info = server.info
         let saves = info.integer("rdb_saves") ?? (info["rdb_last_bgsave_time_sec"] == "-1" ? 0 : .max)

@@ -12,7 +12,11 @@ extension TestCluster {
         guard replies.allSatisfy(\.isOK) else { throw TestError("\(source.name) does not take keys") }
         try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: source))
         try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
-        try source.execute("MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS", "\(tag)0", "\(tag)1")
+        let login = target.password.map { ["AUTH", $0] } ?? []
+        let migration = ["MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000"] + login
+        guard try source.askAll([migration + ["KEYS", "\(tag)0", "\(tag)1"]]).allSatisfy(\.isOK) else {
+            throw TestError("\(target.name) does not take migrated keys")
+        }
     }
 
     /// The owner marks the slot as migrating, but no node imports it.

@@ -106,7 +106,7 @@ struct ReceiverComparison {
         return known + (isPasswordDifferent ? [difference(.otherPassword)] : [])
     }
 
-    /// The receiver's replicas get the keys too. A promotion gives the keys to no server that lacked them.
+    /// The receiver's replicas get the keys too; a promotion gives the keys to no server that lacked them.
     private var exposures: [ReceiverDifference] {
         guard transfer.kind != .promotion, !hasChangedUsers else { return [] }
         let holders = shard(of: transfer.holder)

@@ -32,7 +32,7 @@ struct ReceiverDifference: Refusal, Hashable {
     /// The values that would remove the difference.
     var settings: [Setting] = []
 
-    /// Whether no consent covers the difference. The operator may accept a risk to the keys, but not a broken service.
+    /// Whether no consent covers the difference: the operator may accept a risk to the keys, but not a broken service.
     var isRefused: Bool {
         switch kind {
         case .otherUser, .otherPassword, .turnsClientsAway, .exposingUser, .missingModules, .otherLibrary,
