@@ -28,6 +28,7 @@ let package = Package(
         .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
         .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "CYAML", path: "Sources/Core/CYAML", providers: [.apt(["libyaml-dev"])]),
+        .systemLibrary(name: "CZlib", path: "Sources/Core/CZlib", providers: [.apt(["zlib1g-dev"])]),
         .target(
             name: "CBuild",
             path: "Sources/Core/CBuild",
@@ -35,7 +36,10 @@ let package = Package(
         ),
         module("Sources/Core/UserText", imports: "CYAML"),
         module("Sources/Core/ClusterModel", imports: "CCrypto UserText", isParser: true),
-        module("Sources/Core/Platform", imports: "CArchive CMalloc ClusterModel Subprocess SystemPackage UserText"),
+        module(
+            "Sources/Core/Platform",
+            imports: "CArchive CMalloc CZlib ClusterModel Subprocess SystemPackage UserText"
+        ),
         module("Sources/Core/Localization", imports: "UserText", plugin: "EmbedFiles"),
         module("Sources/Core/Facts", imports: "ClusterModel GRDB GRDBSQLite", plugin: "GenerateFacts"),
 
@@ -49,6 +53,7 @@ let package = Package(
         ),
 
         module("Sources/Collect/Samples", imports: "ClusterModel Facts Keyspace RESP"),
+        module("Sources/Collect/SavedData", imports: "ClusterModel Keyspace Localization Platform"),
         module(
             "Sources/Collect/HostAccess",
             imports: "ClusterModel Facts Platform RESP ServerConnection",
@@ -60,7 +65,8 @@ let package = Package(
         ),
         module(
             "Sources/Collect/ConfigFiles",
-            imports: "ClusterModel Facts Keyspace Nodes Platform RESP Samples ServerConnection UserText"
+            imports:
+                "ClusterModel Facts Keyspace Localization Nodes Platform RESP Samples SavedData ServerConnection UserText"
         ),
         module("Sources/Collect/Hosts", imports: "ClusterModel ConfigFiles Facts HostAccess Nodes Platform Samples"),
         module(
@@ -102,7 +108,7 @@ let package = Package(
             "Sources/Repair/RepairExecution",
             imports: """
                 ClusterModel Derivations Diagnosis Examination Facts HostAccess Hosts Keyspace Localization Nodes
-                Platform RESP RepairPlanning Replication RuleFormat Rules Samples ServerConnection
+                Platform RESP RepairPlanning Replication RuleFormat Rules Samples SavedData ServerConnection
                 """,
             plugin: "EmbedFiles"
         ),
@@ -131,7 +137,7 @@ let package = Package(
             imports: """
                 ArgumentParser CBuild CSQLite Capture ClusterModel ConfigFiles Derivations Diagnosis Examination Facts
                 History HostAccess Hosts Keyspace Lab Localization Logging Nodes Platform RepairExecution RepairPlanning
-                Reports RuleFormat RuleLoading Rules Samples ServerConnection UserText Watch
+                Reports RuleFormat RuleLoading Rules Samples SavedData ServerConnection UserText Watch
                 """
         ),
         executable("Sources/CLI/rcdoctor", imports: "Commands"),

@@ -43,11 +43,33 @@ import Testing
             "tar('w', ('a', tarfile.DIRTYPE, ''), file('a/x'), ('a/redis.conf', tarfile.LNKTYPE, 'a/x'))",
             "tar('w', file('redis.conf'), ('redis.conf', tarfile.LNKTYPE, './redis.conf'))",
             "tar('w:gz', ('up', tarfile.SYMTYPE, '../..'), file('up/escaped.conf'), file('redis.conf'))",
+            "tar('w:gz', ('redis.conf', tarfile.SYMTYPE, '..data/x'), ('..data', tarfile.SYMTYPE, '..1'), file('..1/x'))",
         ]
     )
     func packed(script: String) async throws {
         let run = try await scan(script)
         #expect(try ScanReport(run).serious.contains(Self.rule), "\(run.text)")
+    }
+
+    @Test("a link that leads out of an archive is not followed")
+    func outsideLink() async throws {
+        let run = try await scan(
+            "open(path + '.conf', 'wb').write(config); tar('w', ('redis.conf', tarfile.SYMTYPE, path + '.conf'))"
+        )
+        #expect(run.exit == 66, "\(run.text)")
+    }
+
+    @Test("JSON is read by its own rules, and keeps its line numbers")
+    func json() async throws {
+        let run = try await scan(
+            """
+            import json
+            redis = {"image": "redis:7.2", "labels": {"note": "\\U0001F680"}, "command": "redis-server --apendonly yes"}
+            write(json.dumps({"services": {"redis": redis}}, indent="\\t").encode())
+            """
+        )
+        #expect(try ScanReport(run).serious.contains(Self.rule), "\(run.text)")
+        #expect(run.output.contains(/input:[3-8]\b/), "\(run.text)")
     }
 
     @Test(
@@ -67,6 +89,15 @@ import Testing
         arguments: [
             ("tar('w', file('../../escaped.conf'))", "outside its directory"),
             ("write(gzip.compress(config * 1000)[:-20])", "truncated"),
+            ("write(gzip.compress(config, 0).replace(b'1gb', b'2gb'))", "checksum"),
+            (
+                "tar('w', file('redis.conf')); write(gzip.compress(open(path, 'rb').read() + bytes(1 << 20), 0).replace(b'1gb', b'2gb'))",
+                "checksum"
+            ),
+            (
+                "tar('w', file('redis.conf')); write(lzma.compress(open(path, 'rb').read() + bytes(1 << 20))[:-30])",
+                "truncated"
+            ),
             ("write(gzip.compress(b''))", "is empty"), ("write(lzma.compress(config)[:30])", "truncated"),
         ]
     )

@@ -3,8 +3,11 @@ import CommandSupport
 import Facts
 import Foundation
 import GRDB
+import Keyspace
 import Lab
+import Nodes
 import Platform
+import SavedData
 import TestSupport
 import Testing
 
@@ -17,9 +20,11 @@ import Testing
 
     init() throws { home = try StoredFiles() }
 
-    @Test("a snapshot keeps all its rows and its findings")
-    func snapshot() async throws {
-        let path = try home.install("snapshot.rcd.xz", as: "old.rcd")
+    private static let releases = ["2.0.0", "3.0.0"]
+
+    @Test("a snapshot keeps all its rows and its findings", arguments: releases)
+    func snapshot(release: String) async throws {
+        let path = try home.install("\(release)/snapshot.rcd.xz", as: "old.rcd")
         let saved = try DatabaseQueue(path: path)
         let store = try FactStore(snapshot: URL(filePath: path))
         let tables = try saved.inDatabase { try String.fetchAll($0, sql: "SELECT name FROM sqlite_master") }
@@ -31,60 +36,81 @@ import Testing
         #expect(report.serious.contains("replication/replication-user-noperm"))
     }
 
-    @Test("a history keeps its events")
-    func history() async throws {
-        try home.install("8977be68d7eb.history.xz", inState: "history/8977be68d7eb.history")
+    @Test("a history keeps its events", arguments: zip(releases, ["8977be68d7eb", "745abae84904"]))
+    func history(release: String, id: String) async throws {
+        try home.install("\(release)/\(id).history.xz", inState: "history/\(id).history")
         let run = try await home.directory.run(["history", "--since", "2027-01-01 00:00"])
         #expect(run.output.contains("replication/only-copy"), "\(run.text)")
         #expect(run.output.contains("masteruser"), "\(run.text)")
         #expect(run.errors.isEmpty)
     }
 
-    @Test("the manifest of a backup loses no value")
-    func manifest() throws {
-        let directory = try ProjectDirectory.url().appending(path: "fixtures/stored/3.0.0")
-        let stored = try Data(contentsOf: directory.appending(path: BackupManifest.name))
-        try expectValues(of: stored, inJSON: BackupManifest.read(in: directory.path).json())
+    @Test("the manifest of a backup loses no value", arguments: ["3.0.0", "3.0.0/backup"])
+    func manifest(name: String) throws {
+        let directory = try StoredFiles.fixture(name)
+        let stored = try Data(contentsOf: URL(filePath: directory).appending(path: BackupManifest.name))
+        try expectValues(of: stored, inJSON: BackupManifest.read(in: directory).json())
     }
 
-    @Test("a journal loses no value", arguments: ["repair.journal", "set.journal", "files.journal"])
+    @Test(
+        "a journal loses no value",
+        arguments: releases.flatMap { ["\($0)/repair", "\($0)/set", "\($0)/files"] } + ["3.0.0/rebalance"]
+    )
     func journal(name: String) throws {
-        let entries = try Journal(path: StoredFiles.fixture(name)).entries()
-        let lines = try Data(contentsOf: URL(filePath: StoredFiles.fixture(name))).split(separator: 0x0A)
+        let path = try StoredFiles.fixture(name + ".journal")
+        let entries = try Journal(path: path).entries()
+        let lines = try Data(contentsOf: URL(filePath: path)).split(separator: 0x0A)
         #expect(entries.count == lines.count)
         for (entry, line) in zip(entries, lines) { try expectValues(of: line, in: entry) }
     }
 
-    @Test("a plan and the state files lose no value")
-    func json() throws {
+    @Test("a plan and the state files lose no value", arguments: zip(releases, [9301...9306, 9001...9003]))
+    func json(release: String, labPorts: ClosedRange<Int>) throws {
+        func path(_ name: String) throws -> String { try StoredFiles.fixture("\(release)/\(name)") }
         func check(_ value: some Encodable, _ name: String) throws {
-            try expectValues(of: Data(contentsOf: URL(filePath: StoredFiles.fixture(name))), in: value)
+            try expectValues(of: Data(contentsOf: URL(filePath: path(name))), in: value)
         }
         func check<Value: Codable>(_ type: Value.Type, _ name: String) throws {
-            try check(StoredFormat(version: 1).read(type, from: StoredFiles.fixture(name)), name)
+            try check(StoredFormat(version: 1).read(type, from: path(name)), name)
         }
-        try check(SavedPlan(path: StoredFiles.fixture("plan.json")), "plan.json")
+        try check(SavedPlan(path: path("plan.json")), "plan.json")
         try check(BackupRecord.self, "backup.aof.json")
         try check(LastRequest.self, "last-request.json")
         try check(Pseudonyms.self, "pseudonyms.json")
         try check(ScanMemory.Record.self, "last-scan.json")
 
-        try home.install("lab.json", as: "lab.json")
-        #expect(try LabRecord.read(LabDirectory(home.directory.path)).nodes.map(\.port) == Array(9301...9306))
+        try home.install("\(release)/lab.json", as: "lab.json")
+        #expect(try LabRecord.read(LabDirectory(home.directory.path)).nodes.map(\.port) == Array(labPorts))
     }
 
-    @Test("a backup keeps its origin and its keys")
-    func backup() throws {
-        let path = try StoredFiles.fixture("backup.aof")
-        #expect(try BackupFile(path: path).origin?.node.text == "127.0.0.1:7004")
-        var reader = try RestoreSource.Reader(RestoreSource(BackupFile(path: path)))
-        #expect(try reader.nextKeys().map { String(decoding: $0.name, as: UTF8.self) } == ["a", "own"])
+    @Test(
+        "a backup keeps its origin and its keys",
+        arguments: [
+            ("2.0.0/backup.aof", 2, "own"), ("3.0.0/backup.aof", 2, "rescued"), ("3.0.0/backup", 27, "order:7"),
+        ]
+    )
+    func backup(name: String, count: Int, key: String) async throws {
+        let converter = DatasetConverter(server: nil, target: nil, access: ClusterAccess())
+        let opener = RestoreSourceOpener(selection: KeySelection(), converter: converter)
+        let source = try await opener.open(StoredFiles.fixture(name))
+        #expect(source.origin?.targets.first?.hasPrefix("127.0.0.1:700") == true)
+        #expect(source.warnings == [])
+        var reader = RestoreSource.Reader(source)
+        var names: [String] = []
+        while case let keys = try reader.nextKeys(), !keys.isEmpty {
+            names += keys.map { String(decoding: $0.key.name, as: UTF8.self) }
+        }
+        #expect(names.count == count)
+        #expect(names.contains(key))
     }
 
-    @Test("a recent visit to another cluster stops a repair that has no target", arguments: [1, 2])
-    func recentVisit(version: Int) async throws {
+    @Test(
+        "a recent visit to another cluster stops a repair that has no target",
+        arguments: [("2.0.0", 1), ("3.0.0", 1), ("2.0.0", 2)]
+    )
+    func recentVisit(release: String, version: Int) async throws {
         let now = Date.now.timeIntervalSinceReferenceDate
-        try home.install("recent.json", inState: "recent/other.json") {
+        try home.install("\(release)/recent.json", inState: "recent/other.json") {
             $0.replace(/"time":[0-9.]+/, with: (version > 1 ? #""schema":2,"# : "") + #""time":\#(now)"#)
         }
         try home.directory.write("port 9001\napendonly yes\n", to: "redis.conf")
@@ -106,13 +132,13 @@ import Testing
         ]
     )
     func newerJSON(fixture: String, name: String, command: [String]) async throws {
-        let path = try home.install(fixture, inState: name) { text in
+        let path = try home.install("2.0.0/" + fixture, inState: name) { text in
             text.replace(/"schema" : 2,/, with: "")
             // A newer format may also lack keys that this version requires.
             text.replace(/"(plan|event|numbers|nodes)"/, with: #""renamed""#)
             text.replace("{", with: #"{"schema":3,"#, maxReplacements: 1)
         }
-        let snapshot = try home.install("snapshot.rcd.xz", as: "old.rcd")
+        let snapshot = try home.install("2.0.0/snapshot.rcd.xz", as: "old.rcd")
         let paths = ["FILE": path, "SNAPSHOT": snapshot, "COPY": home.directory.file("copy.rcd")]
         try await expectRefusal(of: path, by: command.map { paths[$0] ?? $0 })
     }
@@ -129,8 +155,8 @@ import Testing
 
     @Test("a snapshot and a history with a newer version are refused")
     func newerDatabases() async throws {
-        let snapshot = try home.install("snapshot.rcd.xz", as: "new.rcd")
-        let history = try home.install("8977be68d7eb.history.xz", inState: "history/8977be68d7eb.history")
+        let snapshot = try home.install("2.0.0/snapshot.rcd.xz", as: "new.rcd")
+        let history = try home.install("2.0.0/8977be68d7eb.history.xz", inState: "history/8977be68d7eb.history")
         for path in [snapshot, history] {
             try DatabaseQueue(path: path).inDatabase { try $0.execute(sql: "PRAGMA user_version = 99") }
         }
@@ -159,7 +185,8 @@ import Testing
             if let array = json as? [Any] { return array.flatMap { leaves($0, at: path + "[]") } }
             return ["\(path) = \(json)"]
         }
-        let encoded = leaves(try JSONSerialization.jsonObject(with: json))
+        // `StoredFormat` adds the version.
+        let encoded = leaves(try JSONSerialization.jsonObject(with: json)) + [".schema = 1"]
         #expect(Set(leaves(try JSONSerialization.jsonObject(with: stored))).subtracting(encoded) == [])
     }
 }
@@ -173,7 +200,7 @@ private final class StoredFiles: Sendable {
     deinit { directory.remove() }
 
     static func fixture(_ name: String) throws -> String {
-        try ProjectDirectory.url().appending(path: "fixtures/stored/2.0.0/\(name)").path
+        try ProjectDirectory.url().appending(path: "fixtures/stored/\(name)").path
     }
 
     @discardableResult

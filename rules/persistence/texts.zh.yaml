@@ -91,6 +91,15 @@ aof-write-failing:
       message: "{node:node} 无法写入 AOF：{text}"
       fix:
         - 检查数据目录的属主、剩余空间和磁盘。错误排除后，运行中的服务器无需重启即可恢复。
+backup-incomplete:
+  title: 备份不完整或已损坏
+  message: "{path}：{problem}"
+  impact: 从这个目录恢复，得不到服务器当时的数据集。
+  explain: "rcdoctor backup 写入的 manifest.json 记录了每个文件的大小和 SHA-256，以及可能缺少键的原因。\
+    redis-cli --cluster backup 写入的 nodes.json 记录了各主节点及其槽。rcdoctor 完整读取每个文件，\
+    并把目录与清单比较。差异通常来自中断的复制，或两份备份被复制到了同一个目录。"
+  fix:
+    - 如果这是副本，请把备份重新复制到一个空目录。否则请保留它，并趁服务器还有数据时重新备份。
 data-file-gone:
   title: 运行中节点的 AOF 文件已被删除
   message: "{node:node} 正在写入一个已不存在的 AOF 文件：{path} 在它运行时被删除"

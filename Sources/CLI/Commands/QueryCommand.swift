@@ -3,6 +3,7 @@ import Derivations
 import Examination
 import Facts
 import Foundation
+import Platform
 import Reports
 import Rules
 import UserText

@@ -1,6 +1,7 @@
 import Examination
 import Facts
 import Foundation
+import Platform
 
 /// A snapshot as the target of a command.
 enum SavedScan {

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Platform
+import SavedData
 
 /// Finds the config files of nodes below a directory.
 package enum ConfigFinder {
@@ -51,7 +52,7 @@ package enum ConfigFinder {
 
     /// Whether a repair has saved the file or directory.
     private static func isBackup(_ name: String) -> Bool {
-        name.hasPrefix("rcdoctor-copy-")
+        name.hasPrefix(SavedDirectory.repairPrefix)
             || [".before-", ".edited-"].contains(where: name.contains) && name.contains(/-\d{8}T\d{6}Z/)
     }
 

@@ -1,7 +1,9 @@
 import ClusterModel
 import Facts
 import Keyspace
+import Localization
 import Platform
+import SavedData
 
 /// A node's persistence files: only headers and tails, unless a dump is examined on its own.
 package struct DataFileSample: Sendable {
@@ -44,22 +46,53 @@ package struct DataFileSample: Sendable {
     init(file: String, isAOF: Bool, files: FileTree) {
         node = NodeName(file)
         self.files = files
-        if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, !isNewer, facts[0].bytes != nil else { return }
-        if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
-            facts[0].state = "corrupt"
-            facts[0].problem = damage
-        } else if facts[0].state == "corrupt" {
-            let dump = DumpFile(file) { _, _ in }
-            if dump.descriptor >= 0, Self.isReadable(dump.read) {
-                facts[0].state = "ok"
-                facts[0].problem = nil
-            }
+        if !isAOF {
+            addRDB(file, kind: "rdb")
+        } else if file.hasSuffix(SavedAOF.manifestSuffix) {
+            addManifest(file)
+        } else {
+            addCommands(file, kind: "aof", isLast: true)
+        }
+        for index in facts.indices where facts[index].path.hasSuffix(".rdb") || facts[index].kind == "rdb" {
+            guard ["ok", "corrupt"].contains(facts[index].state),
+                let check = try? RDBCheck(path: facts[index].path, computesDigest: false)
+            else { continue }
+            facts[index].apply(check)
         }
     }
 
-    /// Whether a file has an RDB version that rcdoctor can't check.
-    var isNewer: Bool { facts.contains { $0.rdbVersion.map(RDBHeader.isNewer) == true } }
+    /// A backup with a listing, whose files are read to their ends.
+    init(_ listing: BackupListing, files: FileTree) {
+        node = NodeName(FilePath.directory(of: listing.path))
+        self.files = files
+        var mismatches = listing.mismatches
+        for shard in listing.shards where !mismatches.contains(where: { $0.path == shard.path }) {
+            var fact = fact("backup", path: shard.path)
+            var slots = SlotSet()
+            do {
+                let check = try RDBCheck(path: shard.path, computesDigest: shard.hasDigest) {
+                    slots.insert(HashSlot.of(key: $0))
+                }
+                if let mismatch = listing.mismatch(of: shard, in: check, withKeysIn: slots) {
+                    mismatches.append(mismatch)
+                    continue
+                }
+                (fact.bytes, fact.rdbVersion, fact.keys) = (check.bytes, check.header?.version, check.keys)
+                fact.apply(check)
+            } catch {
+                (fact.state, fact.problem) = ("unreadable", "\(error)")
+            }
+            facts.append(fact)
+        }
+        let problems =
+            mismatches.map { ($0.path, $0.kind == .missing ? "missing" : "corrupt", $0.text(in: .english)) }
+            + (listing.gaps.isEmpty ? [] : [(listing.path, "incomplete", listing.gaps.joined(separator: " "))])
+        for (path, state, problem) in problems {
+            var fact = fact("backup", path: path)
+            (fact.state, fact.problem) = (state, problem)
+            facts.append(fact)
+        }
+    }
 
     /// Matches the temp files that a child process writes, and leaves behind if killed.
     private static func isTemporary(_ name: String) -> Bool {
@@ -135,15 +168,7 @@ package struct DataFileSample: Sendable {
     /// Whether bytes such as block padding follow a complete RDB file; servers stop reading at the checksum.
     private func hasTrailingBytes(_ path: String, size: Int) -> Bool {
         guard let bytes = try? files.read(path, part: .end(Self.endMarkerSearchBytes)) else { return false }
-        if bytes.count >= size {
-            var rest = bytes[...]
-            return Self.isReadable { buffer in
-                let part = rest.prefix(buffer.count)
-                buffer.copyBytes(from: part)
-                rest = rest.dropFirst(part.count)
-                return part.count
-            }
-        }
+        if bytes.count >= size { return Self.isReadable(RDBReader.source(bytes)) }
         // The checksum may end in zeros itself, and is all zeros with `rdbchecksum no`.
         guard let last = bytes.lastIndex(where: { $0 != 0 }) else { return false }
         return bytes.indices[last...].prefix(9).contains { RDBHeader.isComplete(end: bytes[...$0]) }
@@ -164,7 +189,7 @@ package struct DataFileSample: Sendable {
         let hasManifest = files.modificationTime(of: data.manifest) != nil
         let hasFile = files.modificationTime(of: data.aof) != nil
         if hasManifest || data.hasAOFDirectory == true && data.writesAOF == true {
-            addManifest(data)
+            addManifest(data.manifest)
         }
         if hasFile || data.hasAOFDirectory == false && data.writesAOF == true {
             addCommands(data.aof, kind: "aof", isLast: true)
@@ -175,8 +200,9 @@ package struct DataFileSample: Sendable {
         }
     }
 
-    private mutating func addManifest(_ data: DataDirectory) {
-        var fact = fact("aof-manifest", path: data.manifest)
+    private mutating func addManifest(_ path: String) {
+        let directory = FilePath.directory(of: path)
+        var fact = fact("aof-manifest", path: path)
         var manifest: AOFManifest?
         if let (head, _) = inspect(&fact, head: 1 << 20, tail: 16) {
             let content = AOFManifest(String(decoding: head, as: UTF8.self))
@@ -189,7 +215,7 @@ package struct DataFileSample: Sendable {
         facts.append(fact)
         guard let manifest else { return }
         if let base = manifest.base {
-            let path = FilePath.absolute(base.name, in: data.aofDirectory)
+            let path = FilePath.absolute(base.name, in: directory)
             if base.name.hasSuffix(".rdb") {
                 addRDB(path, kind: "aof-base")
             } else {
@@ -198,7 +224,7 @@ package struct DataFileSample: Sendable {
         }
         for entry in manifest.incremental {
             let isLast = entry == manifest.incremental.last
-            addCommands(FilePath.absolute(entry.name, in: data.aofDirectory), kind: "aof-incr", isLast: isLast)
+            addCommands(FilePath.absolute(entry.name, in: directory), kind: "aof-incr", isLast: isLast)
         }
     }
 
@@ -267,4 +293,19 @@ package struct DataFileSample: Sendable {
     }
 
     var collection: CollectionFact { CollectionFact(node: node, collector: .dataFiles, status: .ok) }
+}
+
+extension DataFileFact {
+    /// Replaces the judgement of a file's ends with that of the whole file.
+    fileprivate mutating func apply(_ check: RDBCheck) {
+        guard let error = check.error else {
+            (state, problem) = ("ok", nil)
+            return
+        }
+        if error.isUnknownFormat {
+            (state, problem) = ("unreadable", "not verified, because \(error)")
+        } else if state == "ok" {
+            (state, problem) = ("corrupt", error.description)
+        }
+    }
 }

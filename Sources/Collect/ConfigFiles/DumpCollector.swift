@@ -1,10 +1,12 @@
 import ClusterModel
 import Foundation
 package import Keyspace
+import Localization
 package import Nodes
 import Platform
+import SavedData
 
-/// Reads the keys of RDB files, streaming; a directory or a manifest stands for the dump or the AOF base in it.
+/// Reads the keys of RDB files, streaming; a directory stands for its backup, its AOF base or its dump.
 ///
 /// Damage and cancellation are noted in the report, which keeps the keys read up to that point.
 package struct DumpCollector {
@@ -23,38 +25,14 @@ package struct DumpCollector {
     ///
     /// - Parameter paths: Files, directories or manifests; `-` is standard input.
     package static func collect(_ paths: [String], options: KeyOptions) throws(ReadError) -> KeyReport {
-        var files: [String] = []
-        for path in paths {
-            let file = try dump(at: path)
-            if !files.contains(file) { files.append(file) }
-        }
         var collector = DumpCollector(options)
-        for file in files where !Task.isCancelled { try collector.read(file) }
+        var files: [String] = []
+        for path in paths { files += try collector.dumps(at: path) }
+        for file in files.withoutDuplicates where !Task.isCancelled { try collector.read(file) }
         if Task.isCancelled { collector.report.notes.insert((nil, .interrupted), at: 0) }
         var report = collector.report
         report.complete(with: collector.tally)
         return report
-    }
-
-    /// Why a server would refuse an RDB file; nil if it is intact, or if rcdoctor can't tell.
-    static func damage(of path: String) -> String? {
-        let file = DumpFile(path) { _, _ in }
-        guard file.descriptor >= 0 else { return nil }
-        var header: RDBHeader?
-        do throws(RDBError) {
-            var reader = try RDBReader(source: file.read)
-            header = reader.header
-            while try reader.next() != nil {}
-            return nil
-        } catch {
-            guard file.failure == 0, !Task.isCancelled, header.map(error.mayBeValid) != true else { return nil }
-            return switch error.reason {
-            case .checksum: "its checksum is wrong"
-            case .truncated: "the file is truncated in the middle of a key"
-            case .malformed, .unknownType: "the file is malformed at byte \(error.offset)"
-            default: nil
-            }
-        }
     }
 
     private init(_ options: KeyOptions) {
@@ -63,47 +41,48 @@ package struct DumpCollector {
         tally = KeyTally(top: options.top)
     }
 
-    private static func dump(at path: String) throws(ReadError) -> String {
-        guard path != "-" else { return path }
-        if let names = try? FileManager.default.contentsOfDirectory(atPath: path) {
-            let directory = path.hasSuffix("/") ? path : path + "/"
-            let dumps = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".rdb") }
-            let manifests = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".manifest") }
-            let aofs = names.filter { $0 == "appendonlydir" || $0 == "appendonly.aof" }
-            let candidates = [manifests, dumps, aofs].first { !$0.isEmpty } ?? []
-            guard candidates.count == 1 else {
-                let found = candidates.isEmpty ? "no RDB file" : "several files with keys"
-                throw ReadError(description: "\(path) contains \(found). Specify the files to read.")
-            }
-            return try dump(at: directory + candidates[0])
+    private mutating func dumps(at path: String) throws(ReadError) -> [String] {
+        guard path != "-" else { return [path] }
+        guard access(path, R_OK) == 0 else { throw Self.unreadable(path, number: errno) }
+        guard let place = SavedDirectory.path(for: path), let directory = try? SavedDirectory(place) else {
+            return [path.hasSuffix(SavedAOF.manifestSuffix) ? try Self.base(of: SavedAOF(path: path)) : path]
         }
-        guard access(path, R_OK) == 0 else { throw unreadable(path, number: errno) }
-        guard path.hasSuffix(".manifest") else { return path }
-        guard let base = manifest(at: path).base else {
-            throw ReadError(description: "\(path) lists no base file. Run BGREWRITEAOF on the server to create one.")
+        if let listing = directory.listing { return try shards(of: listing) }
+        if directory.dumps.count == 1 { return directory.dumps }
+        guard directory.dumps.isEmpty, directory.aofs.count == 1 else {
+            let found = directory.dumps.isEmpty && directory.aofs.isEmpty ? "no RDB file" : "several files with keys"
+            throw ReadError(description: "\(path) contains \(found). Specify the files to read.")
         }
-        return String(path.dropLast(FilePath.name(of: path).count)) + base.name
+        return [try Self.base(of: directory.aofs[0])]
     }
 
-    private static func manifest(at path: String) -> AOFManifest {
-        let head = (try? FileHandle(forReadingAtPath: path)?.read(upToCount: 1 << 20)) ?? Data()
-        return AOFManifest(String(decoding: head, as: UTF8.self))
+    private mutating func shards(of listing: BackupListing) throws(ReadError) -> [String] {
+        let language = Language.current
+        let files = listing.shards.map(\.path).filter(FileTree().isFile)
+        if files.isEmpty, let mismatch = listing.mismatches.first {
+            throw ReadError(description: "\(mismatch.path): \(mismatch.text(in: language))")
+        }
+        report.notes += listing.mismatches.map { ($0.path, .backupMismatch(reason: $0.text(in: language))) }
+        report.notes += listing.gaps.map { (listing.path, .backupGap(sentence: $0)) }
+        return files
+    }
+
+    private static func base(of aof: SavedAOF) throws(ReadError) -> String {
+        guard let base = aof.parts.first, !base.hasSuffix(".incr.aof") else {
+            throw ReadError(
+                description: "\(aof.path) lists no base file. Run BGREWRITEAOF on the server to create one."
+            )
+        }
+        return base
     }
 
     /// The size of the incremental files of the AOF that has this base; nil if no manifest next to it lists them.
     private static func incrementalBytes(after base: String) -> Int? {
         // A base is named NAME.SEQUENCE.base.rdb, and its manifest NAME.manifest.
         guard let stem = base.wholeMatch(of: /(.*)\.\d+\.base\.rdb/)?.1 else { return nil }
-        let manifest = manifest(at: stem + ".manifest")
-        let name = FilePath.name(of: base)
-        guard manifest.base?.name == name else { return nil }
-        var bytes = 0
-        for file in manifest.incremental {
-            var status = stat()
-            guard stat(String(base.dropLast(name.count)) + file.name, &status) == 0 else { return nil }
-            bytes = bytes.plus(Int(status.st_size))
-        }
-        return bytes
+        let parts = SavedAOF(path: stem + SavedAOF.manifestSuffix).parts
+        guard parts.first == base else { return nil }
+        return try? parts.dropFirst().reduce(0) { $0.plus(try FileTree().status($1).size) }
     }
 
     private static func unreadable(_ path: String, number: Int32) -> ReadError {
@@ -131,7 +110,7 @@ package struct DumpCollector {
             notes.append(.stopped(reason: String(cString: strerror(file.failure))))
         } catch {
             guard error.reason != .notRDB else { throw ReadError(description: Self.notRDB(path, head: file.head)) }
-            let newer = header.flatMap { error.mayBeValid(in: $0) ? $0.version : nil }
+            let newer = header.flatMap { error.isUnknownFormat ? $0.version : nil }
             notes.append(newer.map { .newerFormat(version: $0, error) } ?? .damaged(error))
         }
         report.sources[index].server = header?.serverVersion?.capitalized

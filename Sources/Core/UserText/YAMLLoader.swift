@@ -25,6 +25,7 @@ package struct YAMLLoader: ~Copyable {
 
     /// The documents of a file.
     package static func documents(_ text: String) throws(YAMLError) -> [YAMLNode] {
+        if let document = YAMLNode(json: text) { return [document] }
         do {
             return try parse(text)
         } catch {

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Platform
 package import RESP
 import ServerConnection
 

@@ -42,7 +42,7 @@ package enum LabFile {
     ) throws(LabError) -> Value? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
-            return try format.decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)), in: path, using: decoder)
+            return try format.decode(type, from: StoredFormat.contents(of: path), in: path, using: decoder)
         } catch is NewerFormatError {
             throw LabError.unreadableRecord(path: path, detail: "it was written by a newer rcdoctor")
         } catch {

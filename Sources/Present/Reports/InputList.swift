@@ -80,6 +80,7 @@ struct InputList {
         case "capture": language.localized("capture")
         case "archive": language.localized("archive")
         case "rdb": language.localized("RDB file")
+        case "backup": language.localized("backup")
         case "aof": language.localized("AOF")
         case "config": language.localized("config file")
         case "sentinel_config": language.localized("Sentinel config file")

@@ -1,5 +1,6 @@
 import Foundation
 import History
+import Platform
 import Reports
 import RuleFormat
 import UserText

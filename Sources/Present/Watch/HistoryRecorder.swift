@@ -5,6 +5,7 @@ import Facts
 import Foundation
 import History
 import Localization
+import Platform
 import Reports
 import RuleFormat
 import Samples

@@ -1,5 +1,6 @@
 import ClusterModel
 import Nodes
+import Platform
 import Samples
 import ServerConnection
 

@@ -5,6 +5,7 @@ import Examination
 package import Foundation
 package import History
 import Nodes
+import Platform
 import Reports
 import RuleFormat
 import Rules

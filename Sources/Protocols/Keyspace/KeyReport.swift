@@ -68,12 +68,15 @@ package struct KeyReport: Sendable {
         case noChecksum
         /// Another file has the same replication ID.
         case sameData(as: String)
+        /// The file differs from what the manifest of its backup lists.
+        case backupMismatch(reason: String)
+        case backupGap(sentence: String)
 
         /// Whether keys or figures are missing or may be wrong.
         package var isGap: Bool {
             switch self {
             case .interrupted, .notRead, .stopped, .staleReplica, .commandRefused, .keysRefused, .damaged, .newerFormat,
-                .laterWrites, .moreFollows:
+                .laterWrites, .moreFollows, .backupMismatch, .backupGap:
                 true
             default: false
             }

@@ -12,6 +12,8 @@ package enum RESPEncoder {
         appendHeader(0x2A, number: command.argv.count, to: &bytes)
         for word in command.argv {
             appendHeader(0x24, number: word.bytes.count, to: &bytes)
+            // The two bytes after a large value must not double the array.
+            if word.bytes.count > bytes.capacity { bytes.reserveCapacity(bytes.count + word.bytes.count + 4096) }
             bytes += word.bytes
             bytes.append(0x0D)
             bytes.append(0x0A)

@@ -13,4 +13,13 @@ import Testing
             #expect(SystemReason.of(error) == "No such file or directory")
         }
     }
+
+    @Test("no error is printed as Swift describes it")
+    func interpolation() {
+        enum Failure: Error { case keyNotLoaded(secret: String) }
+        let errors: [any Error] = [CancellationError(), POSIXError(.ENOSPC), Failure.keyNotLoaded(secret: "x")]
+        #expect(
+            errors.map { "\($0)" } == ["interrupted", "No space left on device", "unexpected error: key not loaded"]
+        )
+    }
 }

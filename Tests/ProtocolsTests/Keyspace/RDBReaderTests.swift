@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import TestSupport
 import Testing
@@ -115,6 +116,42 @@ import Testing
             #expect(part.error == RDBError(reason: .truncated, offset: length))
             #expect(whole.records.starts(with: part.records))
         }
+    }
+
+    @Test("an unknown type is damage only if the checksum is wrong and the version is known")
+    func unknownFormat() {
+        let key = [99] + Self.string("k") + Self.string("v")
+        let intact = Self.file("REDIS0011", key)
+        #expect(RDBFuzzEntry.read(intact).error?.isUnknownFormat == true)
+        #expect(RDBFuzzEntry.read(intact.dropLast()).error?.isUnknownFormat == false)
+        #expect(RDBFuzzEntry.read(Self.file("REDIS0040", key).dropLast()).error?.isUnknownFormat == true)
+    }
+
+    @Test("a payload keeps its version and the metadata of modules, and names module data outside of keys")
+    func payload() throws {
+        let metadata = [243, 1] + Array("meta".utf8) + [2, 5, 0]
+        let module: [UInt8] = [247, 0x81, 0x45, 0xE2, 0x52, 0x38, 0xDF, 0x91, 0x2C, 0x03, 2, 2, 0]
+        let file = Self.file("REDIS0013", module, metadata, [0], Self.string("k"), Self.string("v"))
+        var reader = try RDBReader(isForRestore: true, source: RDBReader.source(file))
+        let key = try reader.nextWithValue()
+        #expect(key?.payload.dropLast(8) == ArraySlice(metadata + [0] + Self.string("v") + [13, 0]))
+        #expect(key?.format.needsTrial == true)
+        let modules = reader.moduleData
+        #expect(modules == ["ReJSON-RL"])
+    }
+
+    @Test(
+        "a payload gets an older version only if the target needs that, and can't misread it",
+        arguments: [
+            (14, [], "8.10.5", 14), (14, [], "7.2.11", 10), (14, [], "6.2.6", nil), (14, .shortened, "8.10.5", 14),
+            (14, .shortened, "8.6.2", nil), (14, .usual, "8.6.2", 10), (11, .usual, "8.8.0", nil),
+            (80, .shortened, "8.12.2", nil),
+        ] as [(Int, Listpack.BoundaryForms, String, Int?)]
+    )
+    func payloadVersion(version: Int, boundary: Listpack.BoundaryForms, target: String, expected: Int?) throws {
+        let format = ValueFormat(16, of: KeyRecord(), version: version, boundary: boundary)
+        let server = try #require(ServerVersion(.redis, text: target))
+        #expect((try? format.payloadVersion(for: [server])) == expected)
     }
 
     @Test("every changed byte is noticed", arguments: ["redis-6.2", "redis-8.8", "valkey-9.1"])

@@ -7,6 +7,7 @@ import RepairPlanning
 import Reports
 import Rules
 import Samples
+import SavedData
 
 extension BackupManifest {
     /// The files of the backup, what it guarantees, and the next step.
@@ -15,7 +16,8 @@ extension BackupManifest {
         let heading = style.localized("file|master|saved from|slots|keys|size").split(separator: "|").map(String.init)
         let rows = shards.map { shard in
             [
-                shard.file, labels[shard.master], labels[shard.source], shard.slots.count.grouped, shard.keys.grouped,
+                shard.file, labels[shard.master], labels[shard.source], shard.slots.count.grouped,
+                shard.keys?.grouped ?? "?",
                 Formatter.bytes(Int64(shard.bytes)),
             ]
         }
@@ -26,11 +28,21 @@ extension BackupManifest {
         func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 0, width: style.width) }
 
         var text = table + "\n"
-        if gaps.isEmpty {
+        for shard in shards where shard.keys == nil {
+            text += paragraph(
+                style.localized(
+                    """
+                    \(shard.file) is NOT VERIFIED, because it has a format that this rcdoctor does not know. Keep the \
+                    file: a server of the same version can load it.
+                    """
+                )
+            )
+        }
+        if isComplete {
             text += paragraph(
                 style.localized("The backup is complete. It has every write acknowledged before \(started).")
             )
-        } else {
+        } else if !gaps.isEmpty {
             text += paragraph(style.localized("The backup is INCOMPLETE."))
             text += gaps.map { TerminalText.paragraph(labels.applied(to: $0), indent: 2, width: style.width) }.joined()
         }
@@ -41,7 +53,8 @@ extension BackupManifest {
                 )
             )
         }
-        guard !gaps.isEmpty else { return text + "\n" + style.localized("To restore the keys:") + "\n    \(restore)\n" }
+        if isComplete { return text + "\n" + style.localized("To restore the keys:") + "\n    \(restore)\n" }
+        guard !gaps.isEmpty else { return text }
         let next = NextStep(
             style.localized("Keep this backup, resolve the cause, and make another one. To look for the cause:"),
             command: line.command("scan", arguments: targets + line.scopeOptions)

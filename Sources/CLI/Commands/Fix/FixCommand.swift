@@ -56,7 +56,7 @@ struct FixCommand: RepairCommand {
     @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
 
-    @Flag(help: "Only show the plan. This is the default.")
+    @Flag(help: "Only show the plan. This is the default, except with --restore.")
     var dryRun = false
 
     @Flag(help: "Skip the confirmation, except for destructive steps.")
@@ -115,18 +115,24 @@ struct FixCommand: RepairCommand {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Restore a backup or an RDB file. Can be repeated.", valueName: "backup"),
+        help: ArgumentHelp("Restore a backup, an RDB file or an AOF. Can be repeated.", valueName: "backup"),
         completion: .file()
     )
     var restore: [String] = []
 
     @Option(
-        help: ArgumentHelp("With --restore: the server binary that loads the backup of an AOF.", valueName: "binary")
+        help: ArgumentHelp("With --restore: the server binary that loads an AOF.", valueName: "binary")
     )
     var server: String?
 
     @Option(help: ArgumentHelp("With --restore: restore only the keys of these slots.", valueName: "ranges"))
     var slots: SlotSet?
+
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp("With --restore: restore only matching keys. Can be repeated.", valueName: "pattern")
+    )
+    var match: [String] = []
 
     @Flag(help: "With --restore: overwrite keys whose values differ from the backup.")
     var replace = false
@@ -161,6 +167,7 @@ struct FixCommand: RepairCommand {
             case .keepBoth: keepBoth
             case .server: server != nil
             case .slots: slots != nil
+            case .match: !match.isEmpty
             case .replace: replace
             case .prefix: prefix != nil
             }
@@ -188,8 +195,9 @@ struct FixCommand: RepairCommand {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
         let mode = mode
         // With -o, the steps would not be on the screen when they are confirmed.
-        if dryRun || outputFile != nil, let change = apply ? .apply : mode.option, change.makesChanges {
-            throw ValidationError("\(dryRun ? "--dry-run" : "-o") and \(change) can't be combined")
+        let change = apply ? .apply : mode.option
+        if let change, change.makesChanges, dryRun && change != .restore || outputFile != nil {
+            throw ValidationError("\(outputFile == nil ? "--dry-run" : "-o") and \(change) can't be combined")
         }
         if let other = givenOptions.first(where: { $0 != mode.option && !mode.acceptedOptions.contains($0) }) {
             // A dry run rejects only the options of a restore.

@@ -1,3 +1,4 @@
+import ClusterModel
 import RepairExecution
 import RepairPlanning
 

@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import Localization
+import Platform
 import RepairExecution
 import RepairPlanning
 import RuleFormat

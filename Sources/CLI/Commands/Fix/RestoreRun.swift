@@ -5,17 +5,18 @@ import Examination
 import Foundation
 import Localization
 import Nodes
+import Platform
 import RepairExecution
 import RepairPlanning
 import Reports
 import Samples
 
-/// `fix --restore`: compares a backup with the cluster, asks for confirmation, and restores the missing keys.
+/// `fix --restore`: compares backups with the cluster, asks for confirmation, and restores the missing keys.
 struct RestoreRun {
     let conflict: BackupRestore.Conflict
-    /// Limits the restore to the keys of these slots.
-    let slots: SlotSet?
-    /// The server that loads a saved AOF.
+    let selection: KeySelection
+    let isDryRun: Bool
+    /// The server that loads an AOF.
     let executable: String?
     let examining: ExaminationRun
     let confirmation: ConfirmationPolicy
@@ -24,24 +25,49 @@ struct RestoreRun {
     private let startTime = Int(Date.now.timeIntervalSince1970)
 
     /// The prefix to recommend for the keys that this run skips.
-    private var unusedPrefix: String { conflict == .keep ? "restored:" : "restored-\(startTime):" }
-    private var language: Language { .current }
-    private var access: ClusterAccess { examining.access }
+    var unusedPrefix: String { conflict == .keep ? "restored:" : "restored-\(startTime):" }
+    var language: Language { .current }
+    var access: ClusterAccess { examining.access }
 
-    /// Restores each backup in turn, and prints the next step; keys that one backup has to skip don't stop the others.
+    /// One backup, compared with its target.
+    struct Job {
+        let restore: BackupRestore
+        let examination: Examination
+        var plan: RestorePlan
+
+        var path: String { restore.source.location }
+    }
+
+    /// Checks all backups, restores each in turn, and prints the next step.
     ///
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that each backup came from.
     func run(_ paths: [String], to named: [Endpoint], style: TerminalStyle) async throws {
+        let target = named.isEmpty ? nil : try await examining.rescan(named)
+        var jobs: [Job] = []
+        for path in paths { jobs.append(try await prepare(path, for: target)) }
+        for group in jobs.grouped(by: \.examination.targets) {
+            let restore = group[0].restore
+            try await explainingErrors(of: restore) { try await restore.requireRoom(for: group.map(\.plan)) }
+        }
+        guard !isDryRun else { return try showDryRun(of: jobs) }
+
         var isComplete = true
         var isPartOfRecovery = false
-        var seeds = named
-        for path in paths {
-            let result = try await restore(path, to: named)
-            isComplete = isComplete && result.isComplete
-            isPartOfRecovery = isPartOfRecovery || result.isPartOfRecovery
-            seeds = try result.examination.targets.map { try Target($0).endpoint }
+        var hasWritten = false
+        for var job in jobs {
+            let isRestored = try await explainingErrors(of: job.restore, hasWritten: hasWritten) {
+                // An earlier backup may have had the same keys.
+                if hasWritten { job.plan = try await job.restore.compare() }
+                showComparison(of: job, namesFile: jobs.count > 1)
+                return try await run(job, rehearsing: hasWritten ? [] : jobs)
+            }
+            hasWritten = hasWritten || job.restore.confirmationRequest(for: job.plan) != nil
+            isComplete = isComplete && isRestored && !job.restore.source.hasGaps && !selectsNothing(in: jobs)
+            isPartOfRecovery = isPartOfRecovery || BackupRecords().awaitsRestore(job.path, in: job.examination)
+            record(job, isRestored: isRestored)
         }
         // The restore may have been the next step of a repair that is not finished.
+        let seeds = try jobs.last?.examination.targets.map { try Target($0).endpoint } ?? named
         let now = try await examining.examine(seeds, isOnlyForPlan: true)
         let completion = CompletionStep(for: now.diagnosis, arguments: now.arguments(of: "scan"), language: language)
         if let next = RepairPlanner.plan(now).next ?? completion.step {
@@ -51,65 +77,38 @@ struct RestoreRun {
         if !isComplete || isRecoveryUnfinished { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 
-    private struct Outcome {
-        /// The examination of the target.
-        let examination: Examination
-        /// Whether no key was skipped or missing from the backup.
-        let isComplete: Bool
-        /// Whether a repair has asked for this restore.
-        let isPartOfRecovery: Bool
-    }
-
-    private func restore(_ path: String, to named: [Endpoint]) async throws -> Outcome {
-        do {
-            let file = try await loadBackup(at: path)
-            defer { withExtendedLifetime(file) {} }
-            let examination = try await examine(named, for: file, at: path)
-            let restore = BackupRestore(
-                file,
-                conflict: conflict,
-                slots: slots,
-                access: access,
-                examination: examination
-            )
-            let result = await Task { [self] in try await run(restore, of: path, on: examination) }.result
-            await restore.close()
-            let isComplete = try result.get()
-            let isPartOfRecovery = BackupRecords().awaitsRestore(path, in: examination)
-            if isComplete {
-                BackupRecords().markRestored(path, slots: slots, in: examination)
-            } else {
-                BackupRecords().markSkippedKeys(in: path, slots: slots, prefix: unusedPrefix, in: examination)
-            }
-            return Outcome(
-                examination: examination,
-                isComplete: isComplete && !file.hasGaps,
-                isPartOfRecovery: isPartOfRecovery
-            )
-        } catch let error as JournalError {
-            throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
-        } catch let error as RepairError {
-            throw CommandError(.fixFailed, "\(path): \(error)")
-        }
+    private func prepare(_ path: String, for target: Examination?) async throws -> Job {
+        let source = try await open(path, for: target)
+        for warning in source.warnings { Output.error("rcdoctor: \(warning)") }
+        let examination = if let target { target } else { try await examineOrigin(of: source) }
+        let restore = BackupRestore(source, conflict: conflict, access: access, examination: examination)
+        let plan = try await explainingErrors(of: restore) { try await restore.compare() }
+        return Job(restore: restore, examination: examination, plan: plan)
     }
 
     /// Handles Ctrl-C while the backup loads, so that no temporary server is left running.
-    private func loadBackup(at path: String) async throws -> RestoreSource {
-        let work = Task { try await RestoreSource.open(path, executable: executable, access: access) }
+    private func open(_ path: String, for target: Examination?) async throws -> RestoreSource {
+        let converter = DatasetConverter(server: executable, target: target, access: access)
+        let opener = RestoreSourceOpener(selection: selection, converter: converter)
+        let work = Task { try await opener.open(path) }
         let interrupt = InterruptHandler { work.cancel() }
         let result = await work.result
         interrupt.end()
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        return try result.get()
+        do {
+            return try result.get()
+        } catch let choice as DatasetChoice {
+            throw CommandError(.unreadableInput, text(of: choice, target: target))
+        } catch {
+            throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
+        }
     }
 
-    private func examine(_ named: [Endpoint], for file: RestoreSource, at path: String) async throws -> Examination {
-        for warning in file.warnings { Output.error("rcdoctor: \(warning)") }
-        guard named.isEmpty else { return try await examining.rescan(named) }
-        if let origin = try await BackupRestore.origin(of: file, scan: { try await examining.rescan($0) }) {
+    private func examineOrigin(of source: RestoreSource) async throws -> Examination {
+        if let origin = try await BackupRestore.origin(of: source, scan: { try await examining.rescan($0) }) {
             return origin
         }
-        let command = access.commandLine.command("fix", arguments: ["HOST:PORT", "--restore", ShellWord.quoted(path)])
+        let (path, command) = (source.location, command(restoring: [source.location], to: nil))
         throw CommandError(
             .usage,
             localized:
@@ -120,35 +119,41 @@ struct RestoreRun {
         )
     }
 
+    /// Runs one phase of a restore, closes its connections, and says what a failure has left behind.
+    private func explainingErrors<Value>(
+        of restore: BackupRestore,
+        hasWritten: Bool = false,
+        work: () async throws -> Value
+    ) async throws -> Value {
+        do {
+            let value = try await work()
+            await restore.close()
+            return value
+        } catch {
+            await restore.close()
+            let status: ExitStatus = InterruptHandler.wasInterrupted ? .interrupted : .fixFailed
+            let path = restore.source.location
+            if let stop = error as? RestoreStop { throw CommandError(status, text(of: stop, path: path)) }
+            guard error is RepairError else { throw error }
+            let effect =
+                hasWritten
+                ? language.localized("None of its keys were written.") : language.localized("Nothing was changed.")
+            throw CommandError(
+                status,
+                language.sentences([language.addingFullStop(to: "\(path): \(clause(error))"), effect])
+            )
+        }
+    }
+
+    /// - Parameter jobs: those whose writes are tried before the first write of this one.
     /// - Returns: whether no key was skipped.
-    private func run(_ restore: BackupRestore, of path: String, on examination: Examination) async throws -> Bool {
-        let planned = try await restore.compare()
+    private func run(_ job: Job, rehearsing jobs: [Job]) async throws -> Bool {
+        let (restore, examination, plan) = (job.restore, job.examination, job.plan)
+        guard let request = restore.confirmationRequest(for: plan) else {
+            showConflicts(of: job)
+            return plan.different == 0
+        }
         let name = examination.targets.joined(separator: " ")
-        let libraries = planned.libraryCounts
-        let different = planned.different + planned.prefixed - libraries.different
-        Output.result(
-            language.localized(
-                """
-                Keys in the backup, compared with \(name): \(planned.missing - libraries.missing) missing, \
-                \(planned.equal - libraries.equal) equal, \(different) different, \(planned.expired) expired.\n
-                """
-            )
-        )
-        if libraries != (0, 0, 0) {
-            Output.result(
-                language.localized(
-                    """
-                    Function libraries, counted on each master: \(libraries.missing) missing, \(libraries.equal) equal, \
-                    \(libraries.different) different.\n
-                    """
-                )
-            )
-        }
-        try await restore.requireRoom(for: planned)
-        guard let request = restore.confirmationRequest(for: planned) else {
-            reportConflicts(planned, of: path, in: examination)
-            return planned.different == 0
-        }
         let later = try await RepairSession.confirm(Consent(in: examination)) {
             try confirmation.decision(on: request).ask(language.localized("Keys will be written to \(name)."))
         } reexamine: {
@@ -157,6 +162,9 @@ struct RestoreRun {
         if let later { try restore.requireSameSlotOwners(in: later) }
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
         return try await RepairSession(access: access).withLocks(for: examination) { [self] in
+            for other in jobs {
+                try await explainingErrors(of: other.restore) { try await other.restore.rehearse(other.plan) }
+            }
             let journal = try RepairSession.mappingErrors {
                 try Journal(
                     in: directory,
@@ -166,49 +174,54 @@ struct RestoreRun {
                     tool: Version.text
                 )
             }
-            let done = try await restore.run(planned, journal: journal) { copy in
+            let outcome = try await restore.run(plan, journal: journal) { copy in
                 Output.result(
                     StepText.line(
                         .saved(number: 1, copy),
                         unicode: false,
-                        target: examination.arguments(of: "fix"),
+                        // Only such a restore brings back the values that this one overwrites.
+                        target: examination.arguments(of: "fix") + selectionOptions + [
+                            "--replace", "--allow", "destructive",
+                        ],
                         labels: examination.diagnosis.labels
                     )
                 )
             }
-            let count = done.restored
-            Output.result(
-                language.localized("\(count) \(count == 1 ? "key was" : "keys were") restored. \(path) is unchanged.\n")
-            )
-            if done.skipped > 0 {
-                Output.result(
-                    language.localized(
-                        "Skipped \(done.skipped, "key") that changed after the comparison.\n"
-                    )
-                )
-            }
-            if conflict != .replace { reportConflicts(planned, of: path, in: examination) }
-            return restore.isComplete(planned, outcome: done)
+            show(outcome, of: job)
+            return restore.isComplete(plan, outcome: outcome)
         }
     }
 
-    /// Prints the ways to restore the keys that were skipped because their values differ.
-    private func reportConflicts(_ tally: BackupRestore.Tally, of path: String, in examination: Examination) {
-        guard tally.different > 0 else { return }
-        let options = SavedBackup.restoreOptions(executable: executable, slots: slots)
-        let command =
-            (["  rcdoctor fix"] + examination.arguments(of: "fix") + ["--restore", ShellWord.quoted(path)] + options)
-            .joined(separator: " ")
-        Output.result(
-            language.localized(
-                """
-                Skipped \(tally.different, "key") whose current value differs from the backup. To restore under a \
-                prefix:\n
-                """
-            ) + "\(command) --prefix \(unusedPrefix)\n"
-                + language.localized("To back up and then overwrite the current values:\n")
-                + "\(command) --replace --allow destructive\n"
-        )
+    /// Updates what later commands know about the backup of a repair.
+    private func record(_ job: Job, isRestored: Bool) {
+        guard selection.patterns.isEmpty else { return }
+        if isRestored {
+            BackupRecords().markRestored(job.path, slots: selection.slots, in: job.examination)
+        } else {
+            BackupRecords().markSkippedKeys(
+                in: job.path,
+                slots: selection.slots,
+                prefix: unusedPrefix,
+                in: job.examination
+            )
+        }
+    }
+
+    /// A pattern that matches no key is probably a mistake.
+    private func selectsNothing(in jobs: [Job]) -> Bool {
+        !selection.patterns.isEmpty && jobs.allSatisfy { $0.plan.keys.isEmpty && $0.plan.prefixed == 0 }
+    }
+
+    private func showDryRun(of jobs: [Job]) throws {
+        for job in jobs {
+            showComparison(of: job, namesFile: jobs.count > 1)
+            if conflict != .replace { showConflicts(of: job) }
+        }
+        let hasWrites = jobs.contains { $0.restore.confirmationRequest(for: $0.plan) != nil }
+        if hasWrites { showCommand(afterDryRunOf: jobs) }
+        let isComplete =
+            !selectsNothing(in: jobs) && jobs.allSatisfy { $0.plan.different == 0 && !$0.restore.source.hasGaps }
+        if hasWrites || !isComplete { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Examination
 import Localization
+import Platform
 import RepairPlanning
 import Samples
 

@@ -3,6 +3,7 @@ import ClusterModel
 import HostAccess
 import Localization
 import Nodes
+import Platform
 import Samples
 import ServerConnection
 

@@ -7,6 +7,7 @@ import Foundation
 import Hosts
 import Localization
 import Nodes
+import Platform
 import UserText
 
 /// What is examined on this host.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Localization
+import Platform
 import Reports
 import RuleFormat
 import RuleLoading

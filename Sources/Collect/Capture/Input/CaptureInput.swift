@@ -64,9 +64,11 @@ struct CaptureInput: ~Copyable {
 
     /// Returns the statistics of the input, with the error that ended it early, if any.
     func finish(readToEnd: Bool) -> CaptureFile {
+        // After a wrong checksum, no packet can be trusted.
+        let hasChangedData = reader.source.archive?.hasChangedData == true
         var file = CaptureFile(
             name: reader.name,
-            frames: reader.frame,
+            frames: hasChangedData ? 0 : reader.frame,
             bytes: reader.source.total,
             interfaces: max(reader.interfaces.count, reader.frame > 0 ? 1 : 0),
             snapLength: reader.snapLength,
@@ -75,7 +77,9 @@ struct CaptureInput: ~Copyable {
             failure: reader.failure
         )
         let name = reader.name
-        if reader.source.isArchiveDamaged {
+        if hasChangedData {
+            file.failure = CaptureError(.damaged, description: "\(name) does not match its checksum. Copy it again.")
+        } else if reader.source.isArchiveDamaged {
             file.failure = CaptureError(.cut, description: "\(name) is truncated or damaged. The intact part was read.")
         }
         if readToEnd, file.frames == 0, file.failure == nil {

@@ -1,4 +1,4 @@
-import Glibc
+import ClusterModel
 
 /// The requests that a listing contains: those that meet all of the conditions.
 package struct RequestSelection: Sendable {
@@ -28,10 +28,7 @@ package struct RequestSelection: Sendable {
     }
 
     func selects(key: UnsafeRawBufferPointer) -> Bool {
-        if keyPatterns.isEmpty { return true }
-        // A NUL byte would end the string for fnmatch, so it becomes another byte that no text contains.
-        let name = key.map { CChar(truncatingIfNeeded: $0 == 0 ? 0xFF : $0) } + [0]
-        return keyPatterns.contains { pattern in key.elementsEqual(pattern.utf8) || fnmatch(pattern, name, 0) == 0 }
+        keyPatterns.isEmpty || KeyGlob.matches(key, anyOf: keyPatterns)
     }
 
     func selects(finished request: ListedRequest) -> Bool {

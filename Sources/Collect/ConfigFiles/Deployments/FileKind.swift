@@ -1,11 +1,14 @@
 import ClusterModel
 import Keyspace
 package import Platform
+import SavedData
 import UserText
 
 /// The type of a file, detected by content or, if that is ambiguous, by name.
 package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
+    /// The manifest of a backup, or the nodes.json of `redis-cli`.
+    case backupListing
     /// Directives mixed with other text, which may be notes or the config file of another application.
     case notes
     /// A file that mentions a server binary, in a format that is not interpreted, such as a Makefile.
@@ -41,7 +44,11 @@ package enum FileKind {
         let start = String(savedText: head) ?? disk.startOfText(path, limit: head.count) ?? ""
         let lines = start.split(maxSplits: 10, whereSeparator: \.isNewline).map { String($0).trimmed }
         let first = lines.first { !$0.isEmpty && !$0.hasPrefix("#") } ?? ""
-        if name.hasSuffix(".aof") || first.hasPrefix("*") && lines.dropFirst().first?.hasPrefix("$") == true {
+        if Self.listsBackup(path, start: start, disk: disk) {
+            self = .backupListing
+        } else if name.hasSuffix(SavedAOF.manifestSuffix), name.contains(".aof") || first.hasPrefix("file ") {
+            self = .aof
+        } else if name.hasSuffix(".aof") || first.hasPrefix("*") && lines.dropFirst().first?.hasPrefix("$") == true {
             self = .aof
         } else if name.hasSuffix(".rdb") || RDBHeader(head) != nil
             || head.starts(with: RDBHeader.compressionEnvelope.magic + [1])
@@ -79,6 +86,14 @@ package enum FileKind {
         } else {
             return nil
         }
+    }
+
+    /// Other programs have files with these names too.
+    private static func listsBackup(_ path: String, start: String, disk: FileTree) -> Bool {
+        guard BackupListing.names.contains(FilePath.name(of: path)) else { return false }
+        let hasFiles = disk.names(in: FilePath.directory(of: path)).contains { $0.contains(/^shard-|-node-.*\.rdb$/) }
+        return hasFiles
+            || [["\"cluster\"", "\"members\""], ["\"replicate\""]].contains { $0.allSatisfy(start.mentions) }
     }
 
     /// Whether a text is a manifest or a compose file in JSON, which is also YAML.

@@ -1,13 +1,15 @@
 import ClusterModel
 import Facts
 import Keyspace
+import Localization
 import Platform
+import SavedData
 
 /// Finds the servers that one group of files describes, and gives each relevant file a row in the inventory.
 struct FileSurvey {
     /// The files that a server reads or writes besides its config file.
     private static let serverFileKinds: [FileKind: InputInventory.Kind] = [
-        .nodesConf: .nodesConf, .acl: .acl, .rdb: .rdb, .aof: .aof, .log: .log,
+        .nodesConf: .nodesConf, .acl: .acl, .rdb: .rdb, .aof: .aof, .backupListing: .backup, .log: .log,
     ]
 
     private(set) var servers: [ConfigSample] = []
@@ -191,8 +193,28 @@ struct FileSurvey {
             let reader = loader.release?.reader ?? .unknown
             return ACLFileSample(node: NodeName(path), file: path, files: disk, reader: reader, hasMasks: hasMasks)
         }
-        loose.dataFiles = loosePaths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
-        loose.dataFiles += loosePaths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
+        addLooseData(listings: loosePaths(.backupListing), aofs: loosePaths(.aof), dumps: loosePaths(.rdb))
+    }
+
+    /// A file that a backup or an AOF lists is examined as a part of that.
+    private mutating func addLooseData(listings: [String], aofs: [String], dumps: [String]) {
+        let directories = listings.map(FilePath.directory).withoutDuplicates
+        for directory in directories {
+            guard let listing = BackupListing(in: directory, names: disk.names(in: directory), language: .english)
+            else { continue }
+            let backup = DataFileSample(listing, files: disk)
+            loose.dataFiles.append(backup)
+            guard backup.facts.allSatisfy({ $0.state == "ok" }) else { continue }
+            let keys = backup.facts.reduce(0) { $0.plus($1.keys ?? 0) }
+            let detail = "\(backup.facts.count.plural("file")) with \(keys.plural("key")), verified"
+            inventory.note(listing.path, kind: .backup, detail: detail)
+        }
+        let manifests = aofs.map(SavedAOF.init).filter(\.hasManifest)
+        func isOnItsOwn(_ path: String) -> Bool {
+            !directories.contains(FilePath.directory(of: path)) && !manifests.contains { $0.parts.contains(path) }
+        }
+        loose.dataFiles += dumps.filter(isOnItsOwn).map { DataFileSample(file: $0, isAOF: false, files: disk) }
+        loose.dataFiles += aofs.filter(isOnItsOwn).map { DataFileSample(file: $0, isAOF: true, files: disk) }
         for file in loose.dataFiles.flatMap(\.facts) { listIfUnchecked(file) }
     }
 

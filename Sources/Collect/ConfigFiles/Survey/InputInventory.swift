@@ -7,7 +7,8 @@ import Platform
 final class InputInventory {
     /// The values of `input.kind` for the files of deployments.
     enum Kind: String {
-        case config, compose, manifest, script, unit, template, spare, unstarted, acl, rdb, aof, log, other, unknown
+        case config, compose, manifest, script, unit, template, spare, unstarted, acl, rdb, aof, backup, log, other,
+            unknown
         case sentinelConfig = "sentinel_config"
         case nodesConf = "nodes_conf"
 

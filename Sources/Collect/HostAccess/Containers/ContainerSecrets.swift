@@ -1,4 +1,5 @@
 import ClusterModel
+import Platform
 
 /// A password or a file that a container is given; it stays in memory.
 struct ContainerValue: Sendable {

@@ -149,7 +149,7 @@ struct ServerFileSearch {
 
     /// The other nodes' binary: its path if only root or this user can change that file here, otherwise its name.
     func binary(for user: Int?) -> String? {
-        installedBinaries.first { unprotectedPart(of: $0, user: user) == nil }
+        installedBinaries.first { files.unprotectedPart(of: $0, user: user) == nil }
             ?? reportedBinaries.first.map(FilePath.name)
     }
 
@@ -157,7 +157,7 @@ struct ServerFileSearch {
     func replaceableBinary(for user: Int?) -> ReplaceableBinary? {
         let installed = installedBinaries
         let replaceable = installed.compactMap { path in
-            unprotectedPart(of: path, user: user).map { ReplaceableBinary(path: path, unprotectedPart: $0) }
+            files.unprotectedPart(of: path, user: user).map { ReplaceableBinary(path: path, unprotectedPart: $0) }
         }
         return replaceable.count == installed.count ? replaceable.first : nil
     }
@@ -170,15 +170,6 @@ struct ServerFileSearch {
 
     /// For a binary that the shell found on its PATH, INFO has its name in the working directory, where no file is.
     private var installedBinaries: [String] { reportedBinaries.filter { $0.hasPrefix("/") && files.isFile($0) } }
-
-    /// The first directory of a path, or else the file itself, through which another user can replace the file.
-    private func unprotectedPart(of path: String, user: Int?) -> String? {
-        let parts = FilePath.parts(path)
-        let prefixes = parts.indices.map { "/" + parts[...$0].joined(separator: "/") }
-        // Not lazy, so that a remote host gets all queries in one round.
-        let statuses = prefixes.map { try? files.status($0) }
-        return zip(prefixes, statuses).first { $1?.isWritableOnlyByRoot(or: user) != true }?.0
-    }
 
     /// The user ID to run the server as: the owner of its config file or, if that is root, of its data.
     ///

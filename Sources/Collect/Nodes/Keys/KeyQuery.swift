@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import Samples
 import ServerConnection

@@ -16,22 +16,28 @@ package enum ServerBug: Sendable, CaseIterable {
     case atomicMigrationSkipsMSETEX
     /// The source of an atomic slot migration may accept an outdated claim, and delete the slot's keys (Valkey #5534).
     case atomicMigrationAcceptsStaleClaim
+    /// A few listpack entries are written and read one byte shorter than by other releases (Redis #16099, Valkey #4819).
+    ///
+    /// Later releases of Redis convert such a listpack if it has the RDB version 14 or 15. Valkey 9.1.3 reads both forms.
+    case shortensListpackEntries
 
     /// The affected releases, as ranges of `ServerVersion.number`.
-    private var releases: (flavour: Flavour, numbers: [Range<Int>]) {
+    private var releases: [Flavour: [Range<Int>]] {
         switch self {
-        case .dropsImportedSlot: (.redis, [70_013..<70_204])
-        case .staysPausedAfterFailover: (.redis, [60_200..<70_000])
-        case .atomicMigrationMixesDatabases: (.valkey, [90_000..<90_007, 90_100..<90_103])
-        case .atomicMigrationSkipsMSETEX: (.valkey, [90_100..<90_105])
+        case .dropsImportedSlot: [.redis: [70_013..<70_204]]
+        case .staysPausedAfterFailover: [.redis: [60_200..<70_000]]
+        case .shortensListpackEntries:
+            [.redis: [80_800..<80_805, 81_000..<81_004], .valkey: [80_008..<80_009, 90_100..<90_103]]
+        case .atomicMigrationMixesDatabases: [.valkey: [90_000..<90_007, 90_100..<90_103]]
+        case .atomicMigrationSkipsMSETEX: [.valkey: [90_100..<90_105]]
         case .atomicMigrationDropsPendingEntries, .atomicMigrationAcceptsStaleClaim:
-            (.valkey, [90_000..<90_009, 90_100..<90_105, 90_200..<90_202])
+            [.valkey: [90_000..<90_009, 90_100..<90_105, 90_200..<90_202]]
         }
     }
 
     fileprivate var corruptsAtomicMigration: Bool {
         switch self {
-        case .dropsImportedSlot, .staysPausedAfterFailover: false
+        case .dropsImportedSlot, .staysPausedAfterFailover, .shortensListpackEntries: false
         case .atomicMigrationMixesDatabases, .atomicMigrationDropsPendingEntries, .atomicMigrationSkipsMSETEX,
             .atomicMigrationAcceptsStaleClaim:
             true
@@ -39,7 +45,7 @@ package enum ServerBug: Sendable, CaseIterable {
     }
 
     package func affects(_ version: ServerVersion) -> Bool {
-        version.flavour == releases.flavour && releases.numbers.contains { $0.contains(version.number) }
+        releases[version.flavour]?.contains { $0.contains(version.number) } == true
     }
 }
 

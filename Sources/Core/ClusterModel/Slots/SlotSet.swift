@@ -206,3 +206,14 @@ extension SlotSet: CustomStringConvertible {
 extension SlotSet {
     package init(slots: some Sequence<Int>) { self.init(slots.lazy.map { $0...$0 }) }
 }
+
+extension SlotSet {
+    /// The ranges, or the first of them and the number of slots.
+    package var shortened: String {
+        let ranges = ranges
+        return ranges.count <= 6 ? description : "\(SlotSet(ranges.prefix(3))),… (\(count) slots)"
+    }
+
+    /// `slot 7`, `slots 7-9`.
+    package var named: String { (count == 1 ? "slot " : "slots ") + shortened }
+}

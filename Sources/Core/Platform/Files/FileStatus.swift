@@ -92,3 +92,14 @@ package struct FileError: Error, CustomStringConvertible {
         return failure
     }
 }
+
+extension FileTree {
+    /// The first directory of a path, or else the file itself, through which another user can replace the file.
+    package func unprotectedPart(of path: String, user: Int?) -> String? {
+        let parts = FilePath.parts(path)
+        let prefixes = parts.indices.map { "/" + parts[...$0].joined(separator: "/") }
+        // Not lazy, so that a remote host gets all queries in one round.
+        let statuses = prefixes.map { try? status($0) }
+        return zip(prefixes, statuses).first { $1?.isWritableOnlyByRoot(or: user) != true }?.0
+    }
+}

@@ -74,8 +74,9 @@ package final class ScratchDirectory: Sendable {
 }
 
 /// Why an input could not be read: the part of a sentence that follows its name.
-package struct UnreadableInputError: Error {
+package struct UnreadableInputError: Error, CustomStringConvertible {
     package let reason: String
+    package var description: String { reason }
 
     package init(_ reason: String) { self.reason = reason }
 }

@@ -18,6 +18,9 @@ package struct StoredFormat: Sendable {
         }
     }
 
+    /// Several times the journal of a change to all slots.
+    private static let maxBytes = 512 << 20
+
     package let version: Int
 
     package init(version: Int) { self.version = version }
@@ -39,7 +42,13 @@ package struct StoredFormat: Sendable {
 
     /// - Throws: `NewerFormatError`, `DecodingError`, or the reason why the file can't be read.
     package func read<Value: Decodable>(_ type: Value.Type, from path: String) throws -> Value {
-        try decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)), in: path)
+        try decode(type, from: Self.contents(of: path), in: path)
+    }
+
+    /// Reads a stored file, unless it is so large that it must be another file.
+    package static func contents(of path: String) throws -> Data {
+        guard (try? FileTree().status(path))?.size ?? 0 <= maxBytes else { throw POSIXError(.EFBIG) }
+        return try Data(contentsOf: URL(fileURLWithPath: path))
     }
 
     /// Damaged data passes, because its decoding will fail.

@@ -14,7 +14,7 @@ package func withSystemReason<Value>(_ operation: () throws -> Value) throws(Fil
 package enum SystemReason {
     /// The `strerror` text for the errno behind an error, which is more informative than Foundation's message.
     package static func of(_ error: any Error) -> String {
-        if error is Errno || error is FileError { return "\(error)" }
+        guard isFromFoundation(error) else { return describing(error) }
         var cause: any Error = error
         while true {
             let plain = cause as NSError
@@ -25,13 +25,24 @@ package enum SystemReason {
         return (error as? CocoaError).flatMap { numbers[$0.code] }.map(message) ?? error.localizedDescription
     }
 
-    /// The description of any error, in which one of Foundation becomes a short reason instead of a dump.
+    /// The text of any error for a user; never the dump of Foundation, or the name of a Swift type with its fields.
     package static func describing(_ error: any Error) -> String {
         switch error {
-        case is CocoaError, is POSIXError: of(error)
+        case _ where isFromFoundation(error): of(error)
         case is DecodingError: "the data is damaged, or has an unknown format"
-        default: "\(error)"
+        case is CancellationError: "interrupted"
+        case _ where type(of: error) is any CustomStringConvertible.Type: String(describing: error)
+        default: "unexpected error: " + words(in: String(describing: error).prefix(while: \.isLetter))
         }
+    }
+
+    private static func isFromFoundation(_ error: any Error) -> Bool {
+        error is CocoaError || error is POSIXError || type(of: error) is NSError.Type
+    }
+
+    /// Turns a name such as `failedToLoadKey` into words.
+    private static func words(in name: Substring) -> String {
+        name.replacing(/([a-z])([A-Z])/) { "\($0.1) \($0.2)" }.lowercased()
     }
 
     private static func message(for number: Int32) -> String { Errno(rawValue: number).description }
@@ -41,4 +52,9 @@ package enum SystemReason {
         .fileWriteNoPermission: EACCES, .fileWriteFileExists: EEXIST, .fileWriteOutOfSpace: ENOSPC,
         .fileWriteVolumeReadOnly: EROFS,
     ]
+}
+
+extension DefaultStringInterpolation {
+    /// Makes `"\(error)"` a text for users, whatever was thrown.
+    package mutating func appendInterpolation(_ error: any Error) { appendLiteral(SystemReason.describing(error)) }
 }

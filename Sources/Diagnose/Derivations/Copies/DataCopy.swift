@@ -62,7 +62,7 @@ package struct DataCopy: Sendable {
         /// The number of function libraries.
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since startup; a replica counts those of its master.
-        var flushes: Int
+        package var flushes: Int
         package var isWritableReplica: Bool
         /// The server is a replica that has not reached a master since it started or was demoted.
         package var hasNeverSynced: Bool

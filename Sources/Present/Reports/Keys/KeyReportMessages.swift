@@ -202,6 +202,8 @@ struct KeyReportMessages {
             )
         case .noChecksum:
             return localized("\(name) has no checksum, so damage inside a value would go unnoticed.")
+        case .backupMismatch(let reason): return localized("\(name): \(reason).")
+        case .backupGap(let sentence): return localized("The backup is INCOMPLETE.") + " " + sentence
         case .sameData(let other):
             return localized("\(name) has the same replication ID as \(other). Keys present in both are counted twice.")
         }
@@ -222,6 +224,7 @@ struct KeyReportMessages {
                 """
             )
         case .truncated: what = localized("the file is truncated")
+        case .commands, .earlyFunction: what = error.description
         case .unknownType(let code): what = localized("\(code) is not a known type")
         case .malformed, .notRDB: what = localized("the file is damaged")
         case .nameTooLong: what = localized("a key name is longer than 16 MB")
@@ -276,6 +279,8 @@ extension KeyReport.Note {
         case .moreFollows: "more_follows"
         case .noChecksum: "no_checksum"
         case .sameData: "same_data"
+        case .backupMismatch: "backup_mismatch"
+        case .backupGap: "backup_gap"
         }
     }
 }

@@ -11,6 +11,10 @@ struct BlobReader {
     /// The header has 16 bits for the count; this value means that there are more.
     private static let unknownCount = 0xFFFF
 
+    /// Whether each listpack is searched for `boundary`.
+    var findsBoundaries = false
+    /// The forms in the listpacks that were read since this was last reset.
+    var boundary: Listpack.BoundaryForms = []
     private var bytes: [UInt8] = []
 
     /// Consumes the string, and returns its length and the number of its entries.
@@ -33,11 +37,13 @@ struct BlobReader {
             try input.peek(headerLength, of: form, into: &bytes)
             guard number(at: 0, width: 4) == length else { throw input.error(.malformed) }
             let count = number(at: headerLength - 2, width: 2)
-            if count < Self.unknownCount {
-                entries = count
-            } else if length <= Self.maxWalked {
+            if count < Self.unknownCount { entries = count }
+            let mayHaveBoundary = findsBoundaries && format == .listpack && length >= Listpack.minLengthWithBoundary
+            if mayHaveBoundary || entries == nil && length <= Self.maxWalked {
                 try input.read(form, into: &bytes)
-                guard let count = walk(format, from: headerLength) else { throw input.error(.malformed) }
+                guard let count = format == .listpack ? walkListpack() : walkZiplist(from: headerLength) else {
+                    throw input.error(.malformed)
+                }
                 return (length, count)
             }
         }
@@ -52,39 +58,21 @@ struct BlobReader {
         return value
     }
 
-    private func walk(_ format: Format, from start: Int) -> Int? {
+    private mutating func walkListpack() -> Int? {
+        guard let result = Listpack.walk(bytes) else { return nil }
+        boundary.formUnion(result.boundary)
+        return result.count
+    }
+
+    private func walkZiplist(from start: Int) -> Int? {
         var position = start
         var count = 0
         while position < bytes.count, bytes[position] != 0xFF {
-            guard let length = format == .listpack ? listpackEntry(at: position) : ziplistEntry(at: position) else {
-                return nil
-            }
+            guard let length = ziplistEntry(at: position) else { return nil }
             position += length
             count += 1
         }
         return position == bytes.count - 1 ? count : nil
-    }
-
-    /// The length of an entry: encoding, data, and the length of both once more.
-    private func listpackEntry(at start: Int) -> Int? {
-        let first = Int(bytes[start])
-        let length: Int
-        switch first {
-        case 0..<0x80: length = 1
-        case 0x80..<0xC0: length = 1 + first & 0x3F
-        case 0xC0..<0xE0: length = 2
-        case 0xE0..<0xF0: length = 2 + (first & 0x0F) << 8 + number(at: start + 1, width: 1)
-        case 0xF0: length = 5 + number(at: start + 1, width: 4)
-        case 0xF1...0xF3: length = first - 0xF1 + 3
-        case 0xF4: length = 9
-        default: return nil
-        }
-        return Self.listpackLength(ofEntry: length)
-    }
-
-    /// The bytes that a listpack needs for an entry whose encoding and data have this length.
-    static func listpackLength(ofEntry length: Int) -> Int {
-        length + (length <= 127 ? 1 : length < 16383 ? 2 : length < 2_097_151 ? 3 : 4)
     }
 
     /// The length of an entry: the length of the previous one, encoding, data.

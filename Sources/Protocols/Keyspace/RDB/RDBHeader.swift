@@ -31,6 +31,9 @@ package struct RDBHeader: Sendable, Hashable {
         keys = try? Self.keyCount(&input)
     }
 
+    /// The header that a DUMP payload of this version implies.
+    init(version: Int) { self.version = version }
+
     /// Reads the opcodes FE (SELECTDB) and FB (RESIZEDB), each with its first number.
     private static func keyCount(_ input: inout RDBInput) throws(RDBError) -> Int? {
         var number: Int?
@@ -67,7 +70,7 @@ package struct RDBHeader: Sendable, Hashable {
     /// Whether it is newer than all versions that ``RDBReader`` was written for.
     package var isNewer: Bool { Self.isNewer(version) }
 
-    package static func isNewer(_ version: Int) -> Bool { version > (version >= 80 ? 81 : 15) }
+    package static func isNewer(_ version: Int) -> Bool { version > (version >= 80 ? 81 : 17) }
 
     /// Whether it is the beginning of an AOF, so that later writes are elsewhere.
     package var isAOFBase: Bool { fields["aof-base"] == "1" || fields["aof-preamble"] == "1" }

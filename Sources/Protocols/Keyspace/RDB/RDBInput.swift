@@ -33,6 +33,9 @@ struct RDBInput: ~Copyable {
     private var base = 0
     private var crc: UInt64 = 0
     private var compressed: [UInt8] = []
+    private var recorded: [UInt8] = []
+    /// Where the bytes begin in the buffer that `recorded` still lacks; nil unless recording.
+    private var recordingStart: Int?
 
     init(bufferSize: Int, source: @escaping RDBReader.Source) {
         self.source = source
@@ -47,6 +50,37 @@ struct RDBInput: ~Copyable {
     var checksum: UInt64 { CRC64.update(crc, with: UnsafeRawBufferPointer(rebasing: buffer[..<position])) }
 
     func error(_ reason: RDBError.Reason) -> RDBError { RDBError(reason: reason, offset: offset) }
+
+    /// Skips to the end, and returns whether the input ends with its own checksum, whatever its format.
+    mutating func endsWithChecksum() -> Bool {
+        recordingStart = nil
+        while (try? peek(1)) != nil { position = end }
+        // The CRC of any bytes followed by their CRC is 0.
+        return checksum == 0
+    }
+
+    // MARK: Recording
+
+    /// Keeps all bytes that are consumed from now on, after these.
+    mutating func startRecording(after prefix: consuming [UInt8]) {
+        recorded = prefix
+        recordingStart = position
+    }
+
+    mutating func stopRecording() -> [UInt8] {
+        recordConsumedBytes()
+        recordingStart = nil
+        var bytes: [UInt8] = []
+        swap(&bytes, &recorded)
+        return bytes
+    }
+
+    private mutating func recordConsumedBytes() {
+        guard let start = recordingStart else { return }
+        let bytes = UnsafeRawBufferPointer(rebasing: buffer[start..<position])
+        recorded.append(contentsOf: bytes.assumingMemoryBound(to: UInt8.self))
+        recordingStart = 0
+    }
 
     // MARK: Bytes
 
@@ -105,6 +139,7 @@ struct RDBInput: ~Copyable {
 
     @inline(never)
     private mutating func fill(_ count: Int) throws(RDBError) {
+        recordConsumedBytes()
         crc = checksum
         buffer.copyMemory(from: UnsafeRawBufferPointer(rebasing: buffer[position..<end]))
         base = base + position

@@ -1,13 +1,13 @@
 import ClusterModel
 
-/// Reads the keys of an RDB file one by one, in constant memory: versions 6 to 15, and Valkey's 80 and 81.
+/// Reads the keys of an RDB file one by one, in constant memory: versions 6 to 17, and Valkey's 80 and 81.
 ///
 /// Values are measured and skipped, not decoded. So damage inside a value shows only in the checksum.
 ///
 ///     var reader = try RDBReader(source: RDBReader.source(bytes))
 ///     while let record = try reader.next() { … reader.name … }
 ///
-/// Source: `rdbLoadRioWithLoadingCtx` in `rdb.c`, and files written by Redis 6.2 to 8.10 and Valkey 9.1 and 9.2.
+/// Source: `rdbLoadRioWithLoadingCtx` in `rdb.c`, and files written by Redis 6.2 to 8.12 and Valkey 9.1 and 9.2.
 package struct RDBReader: ~Copyable {
     /// Fills the start of a buffer with the next bytes and returns how many; 0 at the end.
     package typealias Source = (UnsafeMutableRawBufferPointer) -> Int
@@ -17,29 +17,31 @@ package struct RDBReader: ~Copyable {
     package let header: RDBHeader
     /// The name of the key that `next` returned last.
     package private(set) var name: [UInt8] = []
-    /// The RDB type of the key that `next` returned last, and the offsets of its value in the file.
-    package private(set) var value: (type: UInt8, range: Range<Int>) = (0, 0..<0)
-    /// Whether the values will be restored with RESTORE.
-    ///
-    /// `next` then collects `libraries`, whose memory is not limited, and fails at a hash template, because the values
-    /// that refer to a template lack their field names.
-    package var isForRestore = false
-    /// The code of the function libraries that were read so far.
+    /// The code of the function libraries that were read so far; empty unless the reader is for a restore.
     package private(set) var libraries: [[UInt8]] = []
+    /// The module types that have data outside of keys, such as the definition of an index.
+    package private(set) var moduleData: [String] = []
     /// Whether the file has a checksum and it matched; valid after the last key.
     package private(set) var isVerified = false
+    private let isForRestore: Bool
     private var input: RDBInput
     private var values: RDBValueReader
     private var database = 0
+    /// The field names of each hash template, as they are stored.
+    private var templates: [UInt64: [UInt8]] = [:]
 
     /// Reads the header.
-    package init(bufferSize: Int = 256 << 10, source: @escaping Source) throws(RDBError) {
+    ///
+    /// - Parameter isForRestore: whether to keep the libraries and the hash templates, whose memory is not limited.
+    package init(bufferSize: Int = 256 << 10, isForRestore: Bool = false, source: @escaping Source) throws(RDBError) {
         var input = RDBInput(bufferSize: bufferSize, source: source)
         var header = try RDBHeader(magic: &input)
         try header.readFields(&input)
         self.header = header
         self.input = input
+        self.isForRestore = isForRestore
         values = RDBValueReader(header)
+        values.blob.findsBoundaries = isForRestore
     }
 
     /// A source of bytes that are in memory.
@@ -77,34 +79,105 @@ package struct RDBReader: ~Copyable {
     /// After nil or an error the reader is of no further use.
     package mutating func next() throws(RDBError) -> KeyRecord? {
         var record = KeyRecord(database: database)
+        var attributes = Attributes()
+        do {
+            guard let type = try readUpToValue(record: &record, attributes: &attributes) else { return nil }
+            try values.read(type, from: &input, nameLength: name.count, into: &record)
+            return record
+        } catch {
+            throw classified(error)
+        }
+    }
+
+    /// Like `next`, but with the value as a payload for RESTORE; the reader must be for a restore.
+    package mutating func nextWithValue() throws(RDBError) -> DumpedKey? {
+        var record = KeyRecord(database: database)
+        var attributes = Attributes()
+        do {
+            guard var type = try readUpToValue(record: &record, attributes: &attributes) else { return nil }
+            values.blob.boundary = []
+            input.startRecording(after: attributes.metadata + [type])
+            try values.read(type, from: &input, nameLength: name.count, into: &record)
+            var payload = input.stopRecording()
+            if DumpPayload.refersToTemplate(type) {
+                let start = attributes.metadata.count
+                let value = try DumpPayload.addingFields(to: Array(payload[start...]), from: templates)
+                payload.replaceSubrange(start..., with: value)
+                type = value[0]
+            }
+            DumpPayload.addFooter(to: &payload, version: header.version)
+            var format = ValueFormat(type, of: record, version: header.version, boundary: values.blob.boundary)
+            format.hasMetadata = !attributes.metadata.isEmpty
+            format.isProtectedFromEviction = attributes.isProtectedFromEviction
+            return DumpedKey(
+                name,
+                record: record,
+                idleSeconds: attributes.idleSeconds,
+                payload: payload,
+                format: format
+            )
+        } catch {
+            throw classified(error)
+        }
+    }
+
+    /// What precedes a key, and matters only to a restore.
+    private struct Attributes {
+        var idleSeconds: Int?
+        var isProtectedFromEviction = false
+        /// The metadata of modules, with its opcode.
+        var metadata: [UInt8] = []
+    }
+
+    /// Decides whether an error means damage, for which the rest of the file is read.
+    private mutating func classified(_ error: RDBError) -> RDBError {
+        var error = error
+        error.isUnknownFormat =
+            switch error.reason {
+            case .commands, .opaqueModule, .nameTooLong: true
+            case .earlyFunction, .notRDB: false
+            case .truncated, .malformed, .unknownType, .checksum: header.isNewer || input.endsWithChecksum()
+            }
+        return error
+    }
+
+    /// Reads the attributes and the name of the next key, and returns the type of its value; nil after the last key.
+    private mutating func readUpToValue(record: inout KeyRecord, attributes: inout Attributes) throws(RDBError)
+        -> UInt8?
+    {
         while true {
             let code = try input.byte()
             switch code {
-            case 242 where values.hasTemplates && !isForRestore: try values.readTemplate(from: &input)
+            case 241 where !header.isValkeyFormat && header.version >= 16: attributes.isProtectedFromEviction = true
+            case 242 where values.hasTemplates:
+                let id = try input.number()
+                if isForRestore { input.startRecording(after: []) }
+                try values.readTemplate(id, from: &input)
+                if isForRestore { templates[id] = input.stopRecording() }
+            case 242 where header.version >= 81: throw RDBError(reason: .commands, offset: input.offset - 1)
             case 0..<243:
-                try readKey(ofType: code, record: &record)
-                return record
+                try readName(ofType: code)
+                return code
             case 243 where header.isValkeyFormat:
                 // A slot import: its name and ranges of slots.
                 try input.skipString()
                 try input.skipNumbers(2 * (try input.count()))
-            case 243:
-                // Metadata that modules attach to the next key.
-                for _ in 0..<(try input.count()) {
-                    try input.skip(4)
-                    _ = try RDBValueReader.skipModuleData(&input)
-                }
+            case DumpPayload.metadataOpcode:
+                if isForRestore { input.startRecording(after: [code]) }
+                try RDBValueReader.skipKeyMetadata(&input)
+                attributes.metadata = input.stopRecording()
             case 244: try input.skipNumbers(3)  // A slot and its sizes.
             case 245 where isForRestore:
                 var library: [UInt8] = []
                 try input.read(try input.stringForm(), into: &library)
                 libraries.append(library)
             case 245: try input.skipString()  // A library of functions.
+            case 246 where header.version == 10: throw RDBError(reason: .earlyFunction, offset: input.offset - 1)
             case 247:
-                // Data of a module that belongs to no key.
-                _ = try input.number()
+                let module = RDBValueReader.moduleName(try input.number())
                 _ = try RDBValueReader.skipModuleData(&input)
-            case 248: _ = try input.number()  // Idle time.
+                if isForRestore, !moduleData.contains(module) { moduleData.append(module) }
+            case 248: attributes.idleSeconds = Int(clamping: try input.number())
             case 249: record.frequency = Int(try input.byte())
             case 250:
                 // An auxiliary field.
@@ -133,14 +206,17 @@ package struct RDBReader: ~Copyable {
         return isMark && (try? input.peek(41)) == nil ? nil : input.offset
     }
 
-    private mutating func readKey(ofType code: UInt8, record: inout KeyRecord) throws(RDBError) {
+    private mutating func readName(ofType code: UInt8) throws(RDBError) {
         guard values.knows(code) else { throw RDBError(reason: .unknownType(Int(code)), offset: input.offset - 1) }
         let form = try input.stringForm()
         guard form.length <= Self.maxName else { throw input.error(.nameTooLong) }
         try input.read(form, into: &name)
-        let start = input.offset
-        try values.read(code, from: &input, nameLength: name.count, into: &record)
-        value = (code, start..<input.offset)
+    }
+
+    /// Whether an AOF's commands follow the RDB; valid after the last key.
+    package mutating func isFollowedByCommands() -> Bool {
+        guard let first = try? input.peek(1)[0] else { return false }
+        return first == UInt8(ascii: "*") || first == UInt8(ascii: "#")
     }
 
     private mutating func verify() throws(RDBError) {

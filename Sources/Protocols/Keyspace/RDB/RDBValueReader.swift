@@ -7,7 +7,7 @@ struct RDBValueReader {
     private let model: MemoryModel
     private let isValkeyFormat: Bool
     private let version: Int
-    private var blob = BlobReader()
+    var blob = BlobReader()
     /// The number of fields of each hash template, by its ID.
     private var templates: [UInt64: Int] = [:]
 
@@ -22,11 +22,12 @@ struct RDBValueReader {
 
     func knows(_ code: UInt8) -> Bool {
         if isValkeyFormat { return code != 8 && code <= (version > 80 ? 23 : 22) }
-        return code != 8 && code <= 28 || !templates.isEmpty && [30, 32].contains(code)
+        let lastType = version >= 16 ? 35 : hasTemplates ? 32 : 28
+        return code != 8 && code <= lastType
     }
 
-    mutating func readTemplate(from input: inout RDBInput) throws(RDBError) {
-        let id = try input.number()
+    /// Reads the field names of a hash template, which follow its ID.
+    mutating func readTemplate(_ id: UInt64, from input: inout RDBInput) throws(RDBError) {
         let count = try input.count()
         for _ in 0..<count { try input.skipString() }
         templates[id] = count
@@ -48,9 +49,9 @@ struct RDBValueReader {
         case 1:
             record.type = .list
             size = try linkedList(&input)
-        case 2:
+        case 2, 35:
             record.type = .set
-            size = try set(&input)
+            size = try set(&input, hasTTLs: code == 35)
         case 3, 5:
             record.type = .zset
             size = try sortedSet(&input, hasTextScores: code == 3)
@@ -112,14 +113,27 @@ struct RDBValueReader {
         case 27:
             record.type = .stream
             size = try stream(&input, version: 5)
-        case 30:
+        case 29, 30:
             // The ID of the template precedes the values.
+            if code == 29 { _ = try templateFields(&input) }
             record.type = .hash
             let packed = try packed(.listpack, input: &input)
             size = (packed.bytes, packed.elements.map { max(0, $0 - 1) })
-        case 32:
+        case 31, 32:
             record.type = .hash
-            size = try templateHash(&input)
+            let count = code == 31 ? try templateFields(&input) : templates[try input.number()]
+            guard let count else { throw input.error(.malformed) }
+            size = try templateValues(count, from: &input)
+        case 33:
+            // The length of the equivalent string precedes a Roaring bitmap.
+            record.type = .other("bitmap")
+            _ = try input.number()
+            size = (model.blob(try input.skipString()), nil)
+        case 34:
+            // The earliest expiration time, then members and their TTLs.
+            try input.skip(8)
+            record.type = .set
+            size = try packed(.listpack, input: &input, entriesPerElement: 2)
         default:
             record.type = .array
             size = try array(&input)
@@ -177,10 +191,14 @@ struct RDBValueReader {
         return (size.bytes + model.quicklist(nodes: nodes), size.elements)
     }
 
-    private func set(_ input: inout RDBInput) throws(RDBError) -> Size {
+    private func set(_ input: inout RDBInput, hasTTLs: Bool) throws(RDBError) -> Size {
+        if hasTTLs { try input.skip(8) }
         let count = try input.count()
         var bytes = model.hashTable(count)
-        for _ in 0..<count { bytes += model.setMember(try input.skipString()) }
+        for _ in 0..<count {
+            if hasTTLs { _ = try input.number() }
+            bytes += model.setMember(try input.skipString())
+        }
         return (bytes, count)
     }
 
@@ -212,8 +230,16 @@ struct RDBValueReader {
         return (bytes, count)
     }
 
-    private func templateHash(_ input: inout RDBInput) throws(RDBError) -> Size {
-        guard let count = templates[try input.number()] else { throw input.error(.malformed) }
+    /// Skips the field names in the payload of a hash with a template, and returns their number.
+    private mutating func templateFields(_ input: inout RDBInput) throws(RDBError) -> Int? {
+        let isListpack = try input.number() == 0
+        if isListpack { return try blob.read(.listpack, from: &input).entries }
+        let count = try input.count()
+        for _ in 0..<count { try input.skipString() }
+        return count
+    }
+
+    private func templateValues(_ count: Int, from input: inout RDBInput) throws(RDBError) -> Size {
         var bytes = model.blob(count.times(8))
         for _ in 0..<count { bytes += model.blob(try input.skipString()) }
         return (bytes, count)
@@ -253,12 +279,12 @@ struct RDBValueReader {
 
     // MARK: Streams
 
-    private func stream(_ input: inout RDBInput, version: Int) throws(RDBError) -> Size {
+    private mutating func stream(_ input: inout RDBInput, version: Int) throws(RDBError) -> Size {
         var bytes = 0
         var last = 0
         for _ in 0..<(try input.count()) {
             guard try input.skipString() == 16 else { throw input.error(.malformed) }
-            last = try input.skipString()
+            last = blob.findsBoundaries ? try blob.read(.listpack, from: &input).length : try input.skipString()
             bytes += model.streamNode(last)
         }
         bytes += model.stream(lastNode: last)
@@ -325,8 +351,16 @@ struct RDBValueReader {
         }
     }
 
+    /// Skips the metadata that modules have attached to a key.
+    static func skipKeyMetadata(_ input: inout RDBInput) throws(RDBError) {
+        for _ in 0..<(try input.count()) {
+            try input.skip(4)
+            _ = try skipModuleData(&input)
+        }
+    }
+
     /// Nine characters of six bits, before ten bits of version (`moduleTypeNameByID` in `module.c`).
-    private static func moduleName(_ id: UInt64) -> String {
+    static func moduleName(_ id: UInt64) -> String {
         let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
         let shifts = stride(from: 58, through: 10, by: -6)
         let name: [UInt8] = shifts.map { alphabet[Int(id >> $0) & 63] }

@@ -1,14 +1,13 @@
 import Foundation
 import Localization
 import Platform
+package import SavedData
 
 /// The directory that a backup is being written to.
 ///
 /// Each file has a suffix until the backup ends, and the manifest loses its suffix last. So whatever a killed backup
 /// leaves behind includes such a file.
 package struct BackupDirectory: Sendable {
-    static let unfinishedSuffix = ".unfinished"
-
     package let path: String
     private let isNew: Bool
 
@@ -34,7 +33,7 @@ package struct BackupDirectory: Sendable {
         }
     }
 
-    func unfinishedPath(of name: String) -> String { "\(path)/\(name)\(Self.unfinishedSuffix)" }
+    func unfinishedPath(of name: String) -> String { "\(path)/\(name)\(BackupManifest.unfinishedSuffix)" }
 
     /// Writes the manifest, and gives the files their names.
     ///
@@ -53,7 +52,7 @@ package struct BackupDirectory: Sendable {
     /// Removes the unfinished files, and the directory if it was created for them.
     package func abandon() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        for name in names where name.hasSuffix(Self.unfinishedSuffix) { unlink("\(path)/\(name)") }
+        for name in names where name.hasSuffix(BackupManifest.unfinishedSuffix) { unlink("\(path)/\(name)") }
         if isNew { rmdir(path) }
     }
 }

@@ -5,10 +5,10 @@ import Keyspace
 import Localization
 package import Nodes
 import Platform
-import RESP
 package import RepairPlanning
 import Rules
 import Samples
+package import SavedData
 import ServerConnection
 import Synchronization
 
@@ -23,11 +23,14 @@ package final class ClusterBackup: Sendable {
     /// Each attempt holds a socket, a file and a thread.
     private static let maxHosts = 16
     private static let catchUpTimeout: Duration = .seconds(30)
+    private static let attemptsPerSource = 3
 
     private let connections: RepairConnections
     private let cluster: ClusterIdentity
     private let directory: BackupDirectory
     private let progress: @Sendable (String) -> Void
+    /// Why the directory can't be written to; no further server forks then.
+    private let localFailure = Mutex<BackupObstacle?>(nil)
     private let transferred = Mutex((bytes: [String: Int](), finishedFiles: 0))
 
     package init(
@@ -73,11 +76,10 @@ package final class ClusterBackup: Sendable {
         await connections.close()
         return BackupManifest(
             tool: tool,
-            started: started.formatted(.iso8601),
-            finished: Date.now.formatted(.iso8601),
+            started: started,
             cluster: cluster,
             shards: jobs.compactMap { shards[$0.file] },
-            unsettledSlots: unsettled.isEmpty ? nil : unsettled,
+            unsettledSlots: unsettled,
             gaps: gaps.map(\.description)
         )
     }
@@ -86,7 +88,7 @@ package final class ClusterBackup: Sendable {
     private func fetchAll(_ jobs: [Job]) async -> (shards: [String: BackupManifest.Shard], gaps: [BackupObstacle]) {
         var shards: [String: BackupManifest.Shard] = [:]
         var left = jobs
-        while !Task.isCancelled, left.contains(where: { !$0.shard.sources.isEmpty }) {
+        while !isGivenUp, left.contains(where: { !$0.shard.sources.isEmpty }) {
             let hosts = left.grouped(by: \.shard.sources.first?.host)
             let results = await hosts.limitedMap(Self.maxHosts) { queue in
                 var results: [(job: Job, shard: BackupManifest.Shard?)] = []
@@ -99,11 +101,14 @@ package final class ClusterBackup: Sendable {
             for (job, shard) in results { shards[job.file] = shard }
             left = results.filter { $0.shard == nil }.map(\.job)
         }
-        return (shards, left.flatMap { [.missingShard(master: $0.shard.master)] + $0.shard.obstacles })
+        let gaps = left.flatMap { [.missingShard(master: $0.shard.master)] + $0.shard.obstacles }
+        return (shards, gaps + [localFailure.withLock { $0 }].compactMap(\.self))
     }
 
+    private var isGivenUp: Bool { Task.isCancelled || localFailure.withLock { $0 != nil } }
+
     private func fetchFromNextSource(_ job: inout Job, total: Int) async -> BackupManifest.Shard? {
-        guard !Task.isCancelled, !job.shard.sources.isEmpty else { return nil }
+        guard !isGivenUp, !job.shard.sources.isEmpty else { return nil }
         let node = job.shard.sources.removeFirst().node
         report(total: total)
         do {
@@ -115,10 +120,11 @@ package final class ClusterBackup: Sendable {
                 transferred.withLock { $0.finishedFiles += 1 }
                 return shard
             }
-            job.shard.obstacles.append(.behindMaster(node))
+            job.shard.obstacles.append(node == job.shard.master ? .olderSnapshot(node) : .behindMaster(node))
+        } catch let error as SnapshotDownload.LocalFailure {
+            localFailure.withLock { $0 = .localFailure(directory: directory.path, reason: error.description) }
         } catch let error as RDBError {
-            let reason = "its RDB file can't be read at byte \(error.offset)."
-            job.shard.obstacles.append(.failedTransfer(node, reason: reason))
+            job.shard.obstacles.append(.failedTransfer(node, reason: "its RDB file is damaged: \(error)."))
         } catch {
             let reason = SystemReason.describing(error)
             job.shard.obstacles.append(.failedTransfer(node, reason: reason.hasSuffix(".") ? reason : reason + "."))
@@ -127,44 +133,64 @@ package final class ClusterBackup: Sendable {
         return nil
     }
 
-    /// Nil if the node is a replica that lacks writes from before the backup.
+    /// Nil if the node only sends files that lack writes from before the backup.
     private func fetch(_ job: Job, from node: NodeName, total: Int) async throws -> BackupManifest.Shard? {
         let master = job.shard.master
         let deadline = connections.clock.now + Self.catchUpTimeout
         if node != master, try await !connections.conditions.catchesUp(node, with: master, until: deadline) {
             return nil
         }
-        var download = try SnapshotDownload(to: directory.unfinishedPath(of: job.file))
-        try await connections.withOwnConnection(to: node) { connection in
-            try await download.run(from: node, version: connections.versions[node], over: connection) { bytes in
-                transferred.withLock { $0.bytes[job.file] = bytes }
-                report(total: total)
+        let path = directory.unfinishedPath(of: job.file)
+        for _ in 0..<Self.attemptsPerSource {
+            unlink(path)
+            var download = try SnapshotDownload(to: path)
+            try await connections.withOwnConnection(to: node) { connection in
+                try await download.run(from: node, version: connections.versions[node], over: connection) {
+                    bytes,
+                    position in
+                    transferred.withLock { $0.bytes[job.file] = bytes }
+                    report(total: total)
+                    let isOlder = position.map { $0.id == job.start.replicationID && $0.offset < job.start.offset }
+                    return isOlder != true
+                }
             }
-        }
-        guard let position = download.position else { throw BackupError.syncRefused(node, reply: "no offset") }
-        if node == master {
-            // The first sync changes the replication ID of a master, so only its process identifies the dataset.
-            guard await MasterState(master, connections)?.process == job.start.process else {
-                throw BackupError.masterReplaced(master)
+            guard let announced = download.position else { throw BackupError.syncRefused(node, reply: "no offset") }
+            guard download.isComplete else {
+                // A server that syncs through its disk sends the file that it is writing for an earlier client.
+                try await waitForRunningSave(of: node)
+                continue
             }
-        } else if position.id != job.start.replicationID || position.offset < job.start.offset {
-            return nil
+            let check = try download.check()
+            if let damage = check.damage { throw damage }
+            // Another server with the same directory may have replaced the file, so its own header decides.
+            let position = check.header?.position ?? (announced.id, announced.offset)
+            let later = await MasterState(master, connections)
+            guard job.start.isCovered(by: position, later: later) else {
+                if node == master, later?.process != job.start.process { throw BackupError.masterReplaced(master) }
+                return nil
+            }
+            return BackupManifest.Shard(
+                file: job.file,
+                check: check,
+                nodes: (master, node),
+                slots: job.shard.slots,
+                masterOffset: job.start.offset,
+                position: position,
+                time: announced.time
+            )
         }
-        let (header, keys) = try download.verify()
-        return BackupManifest.Shard(
-            file: job.file,
-            master: master,
-            source: node,
-            slots: job.shard.slots,
-            replicationID: position.id,
-            masterOffset: job.start.offset,
-            offset: position.offset,
-            time: position.time.formatted(.iso8601),
-            keys: keys,
-            bytes: download.bytes,
-            rdbVersion: header.version,
-            server: header.serverVersion
-        )
+        return nil
+    }
+
+    private func waitForRunningSave(of node: NodeName) async throws {
+        let forks = try await connections.info("stats", of: node)["total_forks"]
+        while case let info = try await connections.info("default", of: node),
+            info.isPositive("rdb_bgsave_in_progress"),
+            info["total_forks"] == forks
+        {
+            try Task.checkCancellation()
+            await connections.clock.wait(for: .milliseconds(200))
+        }
     }
 
     private func report(total: Int) {
@@ -177,42 +203,5 @@ package final class ClusterBackup: Sendable {
                     "\(finished) of \(total, "shard") saved, \(Formatter.bytes(Int64(bytes))) received"
                 )
         )
-    }
-}
-
-/// What a master reports before and after a backup.
-private struct MasterState: Sendable {
-    /// Any migration changes one of these values, even if the slot returns to its master.
-    struct Slots: Equatable {
-        let owned: SlotSet
-        let open: SlotSet
-        let configEpoch: Int64?
-        let migrateCalls: Int?
-    }
-
-    let process: String?
-    let replicationID: String?
-    let offset: Int
-    /// Nil outside a cluster.
-    let slots: Slots?
-
-    /// Nil if the node does not respond, or is not a master.
-    init?(_ node: NodeName, _ connections: RepairConnections) async {
-        let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
-        guard let replies = try? await connections.sendAll(queries, to: node),
-            case let info = InfoText(replies[0].string ?? ""), info.role == .master
-        else { return nil }
-        process = info["run_id"]
-        replicationID = info["master_replid"]
-        offset = info.integer("master_repl_offset") ?? 0
-        let migrations = InfoText(replies[1].string ?? "")["cmdstat_migrate"]
-        slots = replies[2].string.flatMap { ClusterNodes.parse($0).myself }.map {
-            Slots(
-                owned: $0.slots,
-                open: SlotSet(slots: $0.openSlots.map(\.slot)),
-                configEpoch: $0.configEpoch,
-                migrateCalls: migrations.flatMap { InfoPairs($0).integer("calls") }
-            )
-        }
     }
 }

@@ -1,13 +1,22 @@
 import ClusterModel
 import Foundation
-import Keyspace
 import Platform
 import RESP
 import Replication
+import SavedData
 import ServerConnection
 
 /// Fetches the RDB file of a server with a full sync, without becoming its replica.
 struct SnapshotDownload {
+    /// The file can't be written or read on this host, so that another server would not help.
+    struct LocalFailure: Error, CustomStringConvertible {
+        let description: String
+
+        static func wrapping<Value>(_ work: () throws -> Value) throws(LocalFailure) -> Value {
+            do { return try work() } catch { throw LocalFailure(description: "\(error)") }
+        }
+    }
+
     /// The default of `repl-timeout`; a waiting server sends a newline each second.
     private static let silenceLimit: Duration = .seconds(60)
 
@@ -15,22 +24,23 @@ struct SnapshotDownload {
     private let file: FileHandle
     private var decoder = ReplicationDecoder()
     private var isReceivingFile = false
-    private var isComplete = false
+    private(set) var isComplete = false
     /// The replication ID and offset of the dataset, and when the server announced them after its fork.
     private(set) var position: (id: String, offset: Int, time: Date)?
     private(set) var bytes = 0
 
     init(to path: String) throws {
         self.path = path
-        file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
+        file = FileHandle(fileDescriptor: try LocalFailure.wrapping { try SafeFile.create(path) }, closeOnDealloc: true)
     }
 
-    /// - Parameter progress: called with the number of bytes that have arrived.
+    /// - Parameter progress: called with the number of bytes that have arrived and the announced position; the transfer
+    ///   ends early if it returns false.
     mutating func run(
         from node: NodeName,
         version: ServerVersion?,
         over connection: ServerConnection,
-        progress: (Int) -> Void
+        progress: (_ bytes: Int, _ position: (id: String, offset: Int)?) -> Bool
     ) async throws {
         // Without rdb-only, the server would buffer all later writes for this connection.
         var options = [RESPCommand("REPLCONF", "capa", "eof", "rdb-only", "1")]
@@ -45,14 +55,19 @@ struct SnapshotDownload {
         if let error = try await connection.send(options, deadline: deadline, permission: .repair).first?.error {
             throw BackupError.syncRefused(node, reply: error.description)
         }
-        try await connection.stream(RESPCommand("PSYNC", "?", "-1"), silence: Self.silenceLimit) { chunk in
-            try receive(chunk, from: node)
-            progress(bytes)
-            return !isComplete
+        do {
+            try await connection.stream(RESPCommand("PSYNC", "?", "-1"), silence: Self.silenceLimit) { chunk in
+                try receive(chunk, from: node)
+                return progress(bytes, position.map { ($0.id, $0.offset) }) && !isComplete
+            }
+        } catch let error as ConnectionError where error.kind == .replyTimedOut {
+            throw BackupError.syncStalled(node, seconds: Int(Self.silenceLimit.components.seconds))
         }
-        // A diskless transfer ends with a mark that is not part of the file.
-        try file.truncate(atOffset: UInt64(bytes))
-        try file.synchronize()
+        try LocalFailure.wrapping {
+            // A diskless transfer ends with a mark that is not part of the file.
+            try file.truncate(atOffset: UInt64(bytes))
+            try file.synchronize()
+        }
     }
 
     private mutating func receive(_ chunk: UnsafeRawBufferPointer, from node: NodeName) throws {
@@ -70,10 +85,10 @@ struct SnapshotDownload {
     }
 
     private mutating func write(_ part: UnsafeRawBufferPointer) throws {
-        // The disk may be that of a server, which stops accepting writes if it is full.
-        let directory = FilePath.directory(of: path)
-        if BackupWriter.shortage(ofSpaceFor: part.count, in: directory) != nil { throw POSIXError(.ENOSPC) }
-        try file.write(contentsOf: part)
+        try LocalFailure.wrapping {
+            if let shortage = DiskShortage(for: part.count, in: FilePath.directory(of: path)) { throw shortage }
+            try file.write(contentsOf: part)
+        }
         bytes += part.count
     }
 
@@ -90,14 +105,6 @@ struct SnapshotDownload {
         }
     }
 
-    /// Reads the file to its end, which checks its structure and its checksum.
-    ///
-    /// - Throws: `RDBError`.
-    func verify() throws -> (header: RDBHeader, keys: Int) {
-        let stream = try withSystemReason { try FileHandle(forReadingFrom: URL(fileURLWithPath: path)) }
-        var reader = try RDBReader { Task.isCancelled ? 0 : read(stream.fileDescriptor, $0.baseAddress, $0.count) }
-        var keys = 0
-        while try reader.next() != nil { keys += 1 }
-        return (reader.header, keys)
-    }
+    /// Reads the file to its end.
+    func check() throws -> RDBCheck { try LocalFailure.wrapping { try RDBCheck(path: path, computesDigest: true) } }
 }

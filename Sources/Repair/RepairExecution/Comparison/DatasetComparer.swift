@@ -73,7 +73,7 @@ package actor DatasetComparer {
                 }
             }
         } catch {
-            forward.problem = error is CocoaError || error is POSIXError ? SystemReason.of(error) : "\(error)"
+            forward.problem = "\(error)"
             backward.problem = forward.problem
         }
         if case .forked(let onlyInSource, let onlyInCopy) = relation {

@@ -3,9 +3,11 @@ import Derivations
 import Facts
 import HostAccess
 import Hosts
+import Keyspace
 import Localization
 import RepairPlanning
 import Rules
+import SavedData
 
 /// Reads the datasets of one shard for a comparison, from running servers and from the files of stopped ones.
 struct DatasetReader {
@@ -117,8 +119,8 @@ struct DatasetReader {
         defer { file.remove() }
         var keys = KeyFingerprints()
         let keysPerUpdate = 1000
-        let reader = try RDBKeyReader(path: file.path)
-        while let key = try reader.next() {
+        var reader = try RDBReader(isForRestore: true, source: DumpFile(file.path).read)
+        while let key = try reader.nextWithValue() {
             try keys.add(key)
             guard keys.count.isMultiple(of: keysPerUpdate) else { continue }
             progress(Language.current.localized("reading \(node): \(keys.count, "key")"))

@@ -38,7 +38,7 @@ struct KeyFingerprints: Sendable {
         FileTree().fields("/proc/meminfo")["MemAvailable"] ?? 1 << 30
     }
 
-    mutating func add(_ key: BackupFile.Key) throws(ComparisonError) {
+    mutating func add(_ key: DumpedKey) throws(ComparisonError) {
         guard entries.count < maxCount else { throw .tooManyKeys(limit: maxCount) }
         entries[Self.hash(of: key.name, in: key.database)] = Entry(
             value: DumpPayload.hash(of: key.payload),

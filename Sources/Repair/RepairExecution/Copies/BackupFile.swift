@@ -1,8 +1,8 @@
 package import ClusterModel
 import Foundation
+import Keyspace
 import Platform
 import RESP
-package import RepairPlanning
 
 /// A backup: commands in RESP, so that a server can also load it as an AOF.
 ///
@@ -20,24 +20,12 @@ package struct BackupFile: Sendable {
         package let cluster: ClusterIdentity
     }
 
-    struct Key: Sendable {
-        let database: Int
-        var name: [UInt8]
-        /// Unix time in milliseconds; 0 for none.
-        let expiry: Int
-        let payload: [UInt8]
-
-        func restoreCommand(options: [RESPCommand.Argument] = []) -> RESPCommand {
-            RESPCommand("RESTORE", arguments: [.bytes(name), .number(expiry), .bytes(payload), "ABSTTL"] + options)
-        }
-    }
-
     /// Turns keys into the commands of a backup, and counts them.
     struct KeyEncoder {
         private(set) var count = 0
         private var database: Int?
 
-        mutating func commands(for key: Key) -> [RESPCommand] {
+        mutating func commands(for key: DumpedKey) -> [RESPCommand] {
             let selection = key.database == database ? [] : [RESPCommand("SELECT", .number(key.database))]
             database = key.database
             count += 1
@@ -55,6 +43,9 @@ package struct BackupFile: Sendable {
     static func start(_ origin: Origin) throws -> RESPCommand {
         RESPCommand("ECHO", .text(startMark + String(decoding: try format.encode(origin), as: UTF8.self)))
     }
+
+    /// Whether these first bytes of a file are those of `start`.
+    static func hasStartMark(_ head: [UInt8]) -> Bool { head.prefix(64).contains(Array(startMark.utf8)) }
 
     static func load(library code: [UInt8]) -> RESPCommand { RESPCommand("FUNCTION", "LOAD", .bytes(code)) }
 
@@ -95,13 +86,13 @@ package struct BackupFile: Sendable {
     /// Reads the entries of a file in order, in bounded memory.
     struct Reader {
         enum Entry {
-            case key(Key)
+            case key(DumpedKey)
             case library([UInt8])
             case mark(String)
         }
 
         let corruptionError: JournalError
-        private let file: FileHandle
+        let file: FileHandle
         /// The size of the file limits the size of a key.
         private var parser = RESPParser(limits: RESPLimits(bulkLength: 1 << 40, totalBytes: 1 << 40))
         private var database = 0
@@ -112,8 +103,8 @@ package struct BackupFile: Sendable {
             }
             self.file = file
             corruptionError = JournalError(
-                "\(path) is neither an RDB file nor a complete backup from rcdoctor fix. If it is compressed, unpack "
-                    + "it. If you copied the file here, copy it again."
+                "\(path) is not an RDB file, an AOF, or a complete backup from rcdoctor fix. If it is compressed, "
+                    + "unpack it. If you copied the file here, copy it again."
             )
         }
 
@@ -121,9 +112,11 @@ package struct BackupFile: Sendable {
             while let arguments = try nextCommand() {
                 func text(_ index: Int) -> String { String(decoding: arguments[index], as: UTF8.self) }
                 switch (text(0), arguments.count) {
-                case ("RESTORE", 5):
+                case ("RESTORE", 5) where text(4) == "ABSTTL":
                     guard let expiry = Int(text(2)) else { throw corruptionError }
-                    return .key(Key(database: database, name: arguments[1], expiry: expiry, payload: arguments[3]))
+                    return .key(
+                        DumpedKey(database: database, name: arguments[1], expiry: expiry, payload: arguments[3])
+                    )
                 case ("FUNCTION", 3): return .library(arguments[2])
                 case ("ECHO", 2): return .mark(text(1))
                 case ("SELECT", 2):

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Examination
 package import Nodes
 import RepairPlanning
@@ -14,10 +15,11 @@ package struct BackupReview: Sendable {
     /// - Throws: `JournalError` if a journal can't be read.
     package init(of journals: [Journal], in examination: inout Examination, access: ClusterAccess) async throws {
         for backup in try Self.discardedDatasets(in: journals) where backup.loss != .nothing {
-            let tally = await Self.compare(backup, with: examination, access: access)
-            let isIdentical = tally?.missing == 0 && tally?.different == 0
+            let plan = await Self.compare(backup, with: examination, access: access)
+            let isNothingMissing = plan.map { $0.keys.missing + $0.libraries.missing == 0 } ?? false
+            let isIdentical = isNothingMissing && plan?.different == 0
             // A rolled-back migration loses whole keys, and clients keep changing the others.
-            let isPresent = backup.slots == nil ? isIdentical : tally?.missing == 0
+            let isPresent = backup.slots == nil ? isIdentical : isNothingMissing
             let known = examination.backups.firstIndex { $0.location == backup.location }
             if isPresent, let known {
                 BackupRecords().markRestored(backup.location, slots: nil, in: examination)
@@ -51,20 +53,18 @@ package struct BackupReview: Sendable {
 
     /// Compares a backup with the masters; nil if that fails, or if the backup is too costly to read.
     private static func compare(_ backup: SavedBackup, with examination: Examination, access: ClusterAccess) async
-        -> BackupRestore.Tally?
+        -> RestorePlan?
     {
-        guard backup.keys != nil || backup.slots != nil,
-            let file = try? await RestoreSource.open(backup.location, executable: nil, access: access)
-        else { return nil }
-        let restore = BackupRestore(
-            file,
-            conflict: .keep,
-            slots: backup.slots,
-            access: access,
-            examination: examination
+        let opener = RestoreSourceOpener(
+            selection: KeySelection(slots: backup.slots),
+            converter: DatasetConverter(server: nil, target: nil, access: access)
         )
-        let tally = try? await restore.compare()
+        guard backup.keys != nil || backup.slots != nil, let source = try? await opener.open(backup.location) else {
+            return nil
+        }
+        let restore = BackupRestore(source, conflict: .keep, access: access, examination: examination)
+        let plan = try? await restore.compare()
         await restore.close()
-        return tally
+        return plan
     }
 }

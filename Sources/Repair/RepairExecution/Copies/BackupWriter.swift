@@ -37,9 +37,6 @@ package struct SavedBackup: Sendable, Codable {
 
 /// Saves the keys and functions of a running node as a ``BackupFile``.
 struct BackupWriter {
-    /// Bytes to leave free for the journal and other users of the disk.
-    private static let reservedBytes = 64 << 20
-
     let connections: RepairConnections
     let origin: BackupFile.Origin
     /// Renewed while the keys are read.
@@ -51,7 +48,9 @@ struct BackupWriter {
     func save(to path: String, estimate: Int) async throws(RepairError) -> SavedBackup {
         let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
         do { try StateDirectory.create(directory) } catch { throw .backup(.directoryNotCreated(error)) }
-        if let shortage = Self.shortage(ofSpaceFor: estimate, in: directory.path) { throw .backup(shortage) }
+        if let shortage = DiskShortage(for: estimate, in: directory.path) {
+            throw .backup(.diskFull(directory: directory.path, neededBytes: estimate, freeBytes: shortage.free))
+        }
         let file: FileHandle
         do {
             file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
@@ -66,15 +65,6 @@ struct BackupWriter {
             unlink(path)
             throw error as? RepairError ?? .backup(.fileNotWritten(path: path, error: error))
         }
-    }
-
-    /// Nil if the file system has room for this many bytes, or if that is unknown.
-    static func shortage(ofSpaceFor bytes: Int, in directory: String) -> BackupError? {
-        var disk = statvfs()
-        guard statvfs(directory, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
-            free < bytes.plus(reservedBytes)
-        else { return nil }
-        return .diskFull(directory: directory, neededBytes: bytes, freeBytes: free)
     }
 
     private func write(to file: FileHandle) async throws -> Int {

@@ -1,6 +1,8 @@
 import Derivations
 import Facts
 import Platform
+import RESP
+import SavedData
 
 /// The files from which a server can load one dataset.
 struct DataFileSet {
@@ -25,12 +27,19 @@ struct DataFileSet {
         manifest = files.aof.first { $0.kind == "aof-manifest" }
         if let manifest {
             parts = files.aofData.filter { $0.kind != "aof" }
-            let name = FilePath.name(of: manifest.path).dropLast(".manifest".count)
-            config = "appendonly yes\nappenddirname aof\nappendfilename \"\(name)\"\n"
+            config = Self.config(forAOFAt: manifest.path)
         } else {
             guard let file = files.aofData.first else { return nil }
             parts = [file]
-            config = "appendonly yes\nappendfilename \"\(FilePath.name(of: file.path))\"\n"
+            config = Self.config(forAOFAt: file.path)
         }
+    }
+
+    /// - Parameter path: the manifest of the AOF, or its only file.
+    static func config(forAOFAt path: String) -> String {
+        let hasManifest = path.hasSuffix(SavedAOF.manifestSuffix)
+        let name = FilePath.name(of: path).dropLast(hasManifest ? SavedAOF.manifestSuffix.count : 0)
+        let quoted = RESPCommand.Argument.text(String(name))
+        return "appendonly yes\n" + (hasManifest ? "appenddirname aof\n" : "") + "appendfilename \(quoted)\n"
     }
 }

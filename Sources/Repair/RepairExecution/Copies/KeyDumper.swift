@@ -1,4 +1,5 @@
 import ClusterModel
+import Keyspace
 import Nodes
 import Platform
 import RESP
@@ -18,7 +19,7 @@ struct KeyDumper {
     var outlastsOutage = true
 
     /// - Throws: `RepairError`, and what the closures throw.
-    func read(libraries receiveLibraries: ([[UInt8]]) throws -> Void, keys receive: ([BackupFile.Key]) throws -> Void)
+    func read(libraries receiveLibraries: ([[UInt8]]) throws -> Void, keys receive: ([DumpedKey]) throws -> Void)
         async throws
     {
         let clusterInfo = try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup)
@@ -83,13 +84,13 @@ struct KeyDumper {
     }
 
     private static func keys(_ names: [[UInt8]], in database: Int, replies: [RESPValue], at now: Int)
-        -> [BackupFile.Key]
+        -> [DumpedKey]
     {
         names.enumerated().compactMap { index, name in
             guard let left = replies[2 * index].integer, left != -2, let value = replies[2 * index + 1].bytes else {
                 return nil
             }
-            return BackupFile.Key(
+            return DumpedKey(
                 database: database,
                 name: name,
                 expiry: left < 0 ? 0 : now.plus(Int(left)),

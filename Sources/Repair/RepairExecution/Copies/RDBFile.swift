@@ -28,9 +28,7 @@ struct RDBFile {
             }
             _ = try await output(of: opening, functions: ShellCommand.functions)
             while case let part = try await output(of: .readRDB), !part.isEmpty {
-                if BackupWriter.shortage(ofSpaceFor: part.count, in: directory.path) != nil {
-                    throw POSIXError(.ENOSPC)
-                }
+                if let shortage = DiskShortage(for: part.count, in: directory.path) { throw shortage }
                 try file.write(contentsOf: part)
                 progress(Int(try file.offset()))
             }

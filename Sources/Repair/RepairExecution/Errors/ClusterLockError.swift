@@ -1,5 +1,6 @@
 package import ClusterModel
 import Foundation
+import Platform
 package import RESP
 
 /// The `LocalLock` or the `ClusterLock` can't be taken or kept.

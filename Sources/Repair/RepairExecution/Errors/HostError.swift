@@ -1,4 +1,5 @@
 package import ClusterModel
+import Platform
 
 /// An operation on the host of a node has failed.
 package enum HostError: Error {

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Platform
 package import RepairPlanning
 
 /// Edits that a server has not loaded from its files can't be preserved.

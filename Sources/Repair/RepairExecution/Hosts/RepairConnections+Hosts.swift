@@ -7,6 +7,7 @@ import Nodes
 import Platform
 import RESP
 import RepairPlanning
+import SavedData
 
 /// Work on the hosts of nodes.
 extension RepairConnections {
@@ -45,7 +46,10 @@ extension RepairConnections {
         guard let rdb = DataFileSet(rdbIn: copy.files), let files = isAOF ? DataFileSet(aofIn: copy.files) : rdb else {
             throw .backup(.dataFilesNotFound)
         }
-        let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.parts[0].path))
+        let prefix = FilePath.absolute(
+            SavedDirectory.repairPrefix + name,
+            in: FilePath.directory(of: rdb.parts[0].path)
+        )
         let bytes = copy.bytes ?? 0
         let command = ShellCommand.save(files.all.map(\.path), bytes: bytes, prefix: prefix, config: files.config)
         let directory = try await shell(at: copy.node).run(command)

@@ -134,10 +134,10 @@ r_require_room() {
 }
 
 # r_copy FILE [BYTES]
-# Copies a data file, or its first bytes, into the current directory; the parts of an AOF go into `aof`.
+# Copies a data file, or its first bytes, into the current directory. A manifest and all later files go into `aof`.
 r_copy() (
-    case ${1##*/} in
-    *.base.* | *.incr.* | *.manifest) into=aof ;;
+    case "$1:$(ls aof)" in
+    *.manifest: | *:?*) into=aof ;;
     *) into=. ;;
     esac
     exec 4>"$into/${1##*/}" && r_open "$1" || exit
@@ -331,7 +331,8 @@ r_save() (
 
 # r_convert SERVER [USER]
 # Has a server load the files in the directory `work/data`, and prints the path of an RDB file with their dataset. The
-# server is killed once it uses more memory than the host has left.
+# server is killed once it uses more memory than the host has left. A server skips the commands that it rejects; the
+# comment "# fail on errors" in the config file makes that a failure.
 r_convert() (
     trap 'kill -9 $pid 2>/dev/null; rm -rf "$work"' EXIT
     trap 'exit 1' HUP INT PIPE TERM
@@ -366,6 +367,9 @@ r_convert() (
         rm -f converted.rdb
     done
     [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . "$log" | tail -n 3 | tr '\n' ' ')"
+    if grep -q '^# fail on errors' ../redis.conf && grep -q 'error to its AOF-loading-client' "$log"; then
+        r_fail "$1 has rejected some of its commands"
+    fi
     trap - EXIT
     echo "$(pwd -P)/converted.rdb"
 )
@@ -398,6 +402,9 @@ r_find_rdb() (
     # A server may run with the config file of this directory.
     # shellcheck disable=SC2015 # The function must fail if any of the conditions is false.
     r_trusted . && [ ! -k . ] && ! r_shared || r_fail "another user can change $here. Run this as its owner"
+    # The config file of a real server would name that server's directory, and might have both an AOF and an RDB file.
+    ! grep -qvE '^(dbfilename|appendonly|appenddirname|appendfilename) ' redis.conf ||
+        r_fail "$here is not the backup of a repair. Copy its data files to this host"
     name=$(sed -n 's/^dbfilename "\(.*\)"$/\1/p' redis.conf) || exit
     if [ -z "$name" ] && [ -f dump.rdb ] && ! grep -q '^appendonly yes' redis.conf; then name=dump.rdb; fi
     if [ -z "$name" ]; then

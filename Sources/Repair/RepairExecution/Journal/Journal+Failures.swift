@@ -1,3 +1,4 @@
+import ClusterModel
 package import Examination
 package import Foundation
 import Platform

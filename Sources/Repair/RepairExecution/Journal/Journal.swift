@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Foundation
 import Platform
 package import RepairPlanning
@@ -197,7 +197,7 @@ package struct Journal: Sendable {
     package func entries() throws -> [JournalEntry] {
         let data: Data
         do {
-            data = try Data(contentsOf: URL(fileURLWithPath: path))
+            data = try StoredFormat.contents(of: path)
         } catch {
             throw JournalError(
                 "cannot read the journal \(path): \(SystemReason.of(error)). Check its path and permissions."

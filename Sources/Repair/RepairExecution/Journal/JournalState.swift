@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Examination
 import Localization
 import Nodes

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Examination
 package import Foundation
 import Platform
@@ -31,7 +32,7 @@ package struct SavedPlan: Codable, Sendable {
     package init(path: String) throws {
         let data: Data
         do {
-            data = try Data(contentsOf: URL(filePath: path))
+            data = try StoredFormat.contents(of: path)
         } catch {
             throw JournalError(
                 "cannot read the plan \(path): \(SystemReason.of(error)). Specify a file written by --plan-out."

@@ -226,6 +226,7 @@ actor RepairConnections {
     private func exchange(_ commands: [RESPCommand], on key: ConnectionKey, until deadline: ContinuousClock.Instant)
         async throws -> [RESPValue]
     {
+        if key.lane == .backup, key.database != 0, connections[key] == nil { closeOtherDatabases(than: key) }
         let opening = connections[key] ?? Task { try await openConnection(for: key, until: deadline) }
         connections[key] = opening
         do {
@@ -243,6 +244,16 @@ actor RepairConnections {
                 lastReplyTimes[key] = nil
             }
             throw error
+        }
+    }
+
+    /// The backup lane goes through the databases in turn, and a connection for each could exhaust `maxclients`.
+    private func closeOtherDatabases(than key: ConnectionKey) {
+        for (other, opening) in connections
+        where other.node == key.node && other.lane == key.lane && other.database != 0 {
+            connections[other] = nil
+            lastReplyTimes[other] = nil
+            Task { try? await opening.value.close() }
         }
     }
 
@@ -272,6 +283,11 @@ actor RepairConnections {
         let connection = try await connect(access, endpoint, deadline)
         do {
             try await authenticate(connection, at: node, until: deadline)
+            if key.lane == .backup, versions[node]?.number ?? 0 >= 70_200 {
+                // Otherwise DUMP counts as a use of the key, which changes what is evicted. A refusal does no other harm.
+                let noTouch = RESPCommand("CLIENT", "NO-TOUCH", "ON")
+                _ = try await connection.send([noTouch], deadline: deadline, permission: .observe)
+            }
             if key.database != 0 {
                 let select = RESPCommand("SELECT", .number(key.database))
                 let replies = try await connection.send([select], deadline: deadline, permission: .observe)

@@ -17,7 +17,7 @@ package struct BackupPlan: Sendable {
         package let master: NodeName
         /// All slots for a server outside a cluster.
         package let slots: SlotSet
-        /// The servers to try in turn: the synced replicas, and then the master.
+        /// The servers to try in turn: the synced replicas, the master, and last those that the sync harms.
         package var sources: [Source] = []
         /// Why other servers of the shard must not fork.
         package var obstacles: [BackupObstacle] = []
@@ -27,8 +27,12 @@ package struct BackupPlan: Sendable {
     /// What the backup will lack, whatever becomes of its transfers.
     package private(set) var gaps: [BackupObstacle]
 
+    /// Whether some shard has no source, but would have one if the operator accepted what the sync does to it.
+    package private(set) var needsConsent = false
+
+    /// - Parameter allowsHarm: whether a server that the sync harms may be the last resort.
     /// - Throws: a database error if the facts can't be read.
-    package init(_ examination: Examination) throws {
+    package init(_ examination: Examination, allowsHarm: Bool = false) throws {
         let state = try ServiceState(examination)
         let memory = try HostMemory(examination)
         let foreign = ChangeScope.serversOfOtherGroups(in: examination)
@@ -55,13 +59,23 @@ package struct BackupPlan: Sendable {
                 $0.process?.linkIsUp == false && state.copies[master.name].lacksWrites(of: $0)
             }.map { .writesOnlyOnReplica($0.node) }
             var shard = Shard(master: master.name, slots: master.servedSlots)
-            for node in replicas + [master] {
-                if let obstacle = memory.obstacle(toForking: node) ?? examination.obstacle(toSaving: node) {
+            let candidates = (replicas + [master]).map { (node: $0, effect: SyncEffect(on: $0, in: examination)) }
+            func cost(of node: NodeSample, _ effect: SyncEffect) -> Int {
+                !effect.harms.isEmpty ? 3 : node.name == master.name ? 2 : effect.writesFile ? 1 : 0
+            }
+            var hasHarmedSource = false
+            for (node, effect) in candidates.sorted(by: { cost(of: $0.node, $0.effect) < cost(of: $1.node, $1.effect) })
+            {
+                if let obstacle = memory.obstacle(toForking: node) {
                     shard.obstacles.append(obstacle)
-                } else {
+                } else if effect.harms.isEmpty || allowsHarm {
                     shard.sources.append(source(node))
+                } else {
+                    shard.obstacles += effect.harms
+                    hasHarmedSource = true
                 }
             }
+            if hasHarmedSource, shard.sources.isEmpty { needsConsent = true }
             if let first = shard.sources.first { transfers[first.host, default: 0] += 1 }
             shards.append(shard)
         }
@@ -76,17 +90,11 @@ extension ServiceState {
         let mayEvict =
             node.config?["replica-ignore-maxmemory"]?.text != "yes" && node.info?.isPositive("maxmemory") == true
         let hasRejectedWrites = node.info?.isPositive("unexpected_error_replies") == true
-        return process.linkIsUp && !process.isWritableReplica && !mayEvict && !hasRejectedWrites
+        let master = copies[replica].master.map { copies[$0] }
+        let hasOwnKeys =
+            master.map { $0.position == copies[replica].position && $0.keys != copies[replica].keys } ?? false
+        return process.linkIsUp && !process.isWritableReplica && !mayEvict && !hasRejectedWrites && !hasOwnKeys
             && contentObstacle(of: replica) == nil
-    }
-}
-
-extension Examination {
-    /// A sync that is not diskless replaces the server's RDB file, which may be the last one with some lost keys.
-    fileprivate func obstacle(toSaving node: NodeSample) -> BackupObstacle? {
-        let isDiskless = node.config?["repl-diskless-sync"]?.text == "yes"
-        guard !isDiskless, let finding = diagnosis.blockers.first(where: { $0.blocks(.save) }) else { return nil }
-        return .overwritesFile(node.name, rule: finding.rule.id)
     }
 }
 

@@ -1,3 +1,4 @@
+import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination

@@ -1,7 +1,7 @@
-import ClusterModel
+package import ClusterModel
 import ConfigFiles
 import Derivations
-import Examination
+package import Examination
 import Facts
 import GRDB
 import Hosts
@@ -98,4 +98,9 @@ extension Examination {
         }
         return authentication?.check(.sentinelServer, from: sentinel.node, to: sentinel.master).user
     }
+}
+
+extension Examination {
+    /// The servers of the Sentinel groups to which no target belongs.
+    package var serversOfOtherGroups: Set<NodeName> { ChangeScope.serversOfOtherGroups(in: self) }
 }

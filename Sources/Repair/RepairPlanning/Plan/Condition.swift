@@ -243,14 +243,3 @@ extension InfoText {
     /// Whether an AOF rewrite is running, or waits for another child process or for a retry.
     package var isRewritingAOF: Bool { self["aof_rewrite_in_progress"] == "1" || self["aof_rewrite_scheduled"] == "1" }
 }
-
-extension SlotSet {
-    /// The ranges, or the first of them and the number of slots.
-    package var shortened: String {
-        let ranges = ranges
-        return ranges.count <= 6 ? description : "\(SlotSet(ranges.prefix(3))),… (\(count) slots)"
-    }
-
-    /// `slot 7`, `slots 7-9`.
-    package var named: String { (count == 1 ? "slot " : "slots ") + shortened }
-}

@@ -8,7 +8,13 @@ package enum BackupObstacle: Refusal, Equatable {
     case unqueriedMaster(NodeName)
     case noMemory(NodeName, needed: Int, free: Int)
     case noOvercommit(NodeName, needed: Int, free: Int)
-    case overwritesFile(NodeName, rule: String)
+    case overwritesFile(NodeName, rule: String?)
+    case mayOverwriteFile(NodeName)
+    case createsFile(NodeName)
+    case deletesFile(NodeName)
+    case backlogEvicts(NodeName)
+    case olderSnapshot(NodeName)
+    case localFailure(directory: String, reason: String)
     case behindMaster(NodeName)
     case writesOnlyOnReplica(NodeName)
     case failedTransfer(NodeName, reason: String)
@@ -39,7 +45,46 @@ package enum BackupObstacle: Refusal, Equatable {
                 \(size(free)) available. Set vm.overcommit_memory to 1 on that host.
                 """
             )
-        case .overwritesFile(let node, let rule):
+        case .overwritesFile(let node, nil):
+            language.localized(
+                """
+                A sync would overwrite the RDB file of \(node), which has keys that the server lacks. Set \
+                repl-diskless-sync to yes on that server.
+                """
+            )
+        case .mayOverwriteFile(let node):
+            language.localized(
+                """
+                \(node) has started empty with an AOF, so it may have an RDB file that it has not loaded, and that a \
+                sync would overwrite. Set repl-diskless-sync to yes on that server, or add --ssh to look for the file.
+                """
+            )
+        case .createsFile(let node):
+            language.localized(
+                """
+                \(node) has no persistence. A sync would leave an RDB file there, whose old keys would return at any \
+                later start. Set repl-diskless-sync to yes on that server.
+                """
+            )
+        case .deletesFile(let node):
+            language.localized(
+                """
+                A sync would delete the RDB file of \(node), because of rdb-del-sync-files. Set repl-diskless-sync to \
+                yes on that server.
+                """
+            )
+        case .backlogEvicts(let node):
+            language.localized(
+                """
+                A sync would make \(node) evict keys, because it creates a replication backlog, which does not fit \
+                below maxmemory. Lower repl-backlog-size on that server, or raise maxmemory.
+                """
+            )
+        case .olderSnapshot(let node):
+            language.localized("\(node) has only sent files that lack writes from before the backup began.")
+        case .localFailure(let directory, let reason):
+            language.localized("\(directory) can't be written to: \(reason).")
+        case .overwritesFile(let node, let rule?):
             language.localized(
                 """
                 A sync would overwrite the RDB file of \(node), which may still be needed (see \(rule) in a scan). \

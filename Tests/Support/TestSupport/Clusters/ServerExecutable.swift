@@ -25,6 +25,9 @@ package struct ServerExecutable: Sendable, CustomTestStringConvertible {
     /// Only for tests of upgrades, and therefore not among `others`.
     package static let valkey90 = ServerExecutable("valkey-9.0.3")
 
+    /// No package has these yet; CONTRIBUTING.md says how to add them.
+    package static let unpackaged = ["redis-8.10", "redis-8.12", "valkey-9.2"].map(ServerExecutable.init)
+
     /// All besides the system's own server.
     package static let others = [redis62, redis72, redis86, redis88, valkey91]
     package static let here = others.filter(\.isHere)

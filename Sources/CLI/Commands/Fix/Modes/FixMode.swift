@@ -19,7 +19,7 @@ enum FixOption: String, CaseIterable, CustomStringConvertible {
     case planOut = "plan-out"
     case plan, apply, yes, allow, confirm, only, gone
     case keepBoth = "keep-both"
-    case server, slots, replace, prefix
+    case server, slots, match, replace, prefix
 
     /// A dry run ignores these, so that any command can be tried without `--apply`.
     static let confirming: Set<Self> = [.yes, .allow, .confirm]

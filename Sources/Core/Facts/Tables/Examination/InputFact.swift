@@ -2,7 +2,7 @@
 package struct InputFact: Fact {
     /// Path as shown to the user.
     package var path: PathText
-    /// snapshot, capture, archive, rdb, aof, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
+    /// snapshot, capture, archive, rdb, aof, backup, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
     /// script, unit, template, spare, unstarted (a config file that no container uses, or an override that Compose merges
     /// only with -f), text (lines of pasted text that were not read), other (a file that mentions a server but is not
     /// needed) or unknown.

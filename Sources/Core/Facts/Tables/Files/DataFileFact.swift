@@ -6,8 +6,8 @@ package struct DataFileFact: Fact {
 
     /// Address of the node.
     package var node: NodeName
-    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its directory
-    /// or where its config file points.
+    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, other-rdb (one that the node does not use, in its directory
+    /// or where its config file points), or backup (a file of a backup, whose directory is the node).
     package var kind: PublicText
     /// Path of the file.
     package var path: PathText
@@ -21,7 +21,8 @@ package struct DataFileFact: Fact {
     package var rdbVersion: Int?
     /// Version of the server that wrote it, if the file says so.
     package var serverVersion: PublicText?
-    /// ok, missing, empty, truncated (an AOF whose last command is cut off), corrupt or unreadable.
+    /// ok, missing, empty, truncated (an AOF whose last command is cut off), corrupt, unreadable, or incomplete (a
+    /// backup that records gaps).
     package var state: PublicText
     /// What is wrong with it.
     package var problem: MessageText?

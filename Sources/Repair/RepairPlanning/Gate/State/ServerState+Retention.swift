@@ -35,10 +35,11 @@ extension ServerState {
     /// The keys that the server evicts once its memory is full; without a limit, it never is.
     var evictableKeys: EvictionPolicy.Scope { hasMemoryLimit ? evictionPolicy.scope : .none }
 
-    var hasOnlyExpiringKeys: Bool {
-        let expiring = info.entries(in: "keyspace").reduce(0) { $0.plus(InfoPairs($1.value).integer("expires") ?? 0) }
-        return keys > 0 && expiring >= keys
+    var expiringKeys: Int {
+        info.entries(in: "keyspace").reduce(0) { $0.plus(InfoPairs($1.value).integer("expires") ?? 0) }
     }
+
+    var hasOnlyExpiringKeys: Bool { keys > 0 && expiringKeys >= keys }
 
     /// Whether the server is a cache, whose clients expect that any key may disappear.
     ///

@@ -273,6 +273,18 @@ package struct ServerState: Sendable {
         limit > 0 && used > nearlyFull ? .wouldRejectWrites(name, used: used, limit: limit) : nil
     }
 
+    /// Whether the first sync would make a server evict keys that does not do so already.
+    ///
+    /// That sync creates the replication backlog, which counts against maxmemory until `repl-backlog-ttl` has passed.
+    var evictsForBacklog: Bool {
+        let hasEvictableKeys = evictableKeys == .all || evictableKeys == .keysWithTTL && expiringKeys > 0
+        let isEvicting = info.isPositive("evicted_keys") && used > nearlyFull
+        let size = info.isPositive("repl_backlog_active") ? 0 : info.integer("repl_backlog_size") ?? 0
+        // The allocator rounds up by as much as a quarter.
+        let backlog = size.plus(size / 4)
+        return isMaster && hasEvictableKeys && !isEvicting && backlog > 0 && used.plus(backlog) > limit
+    }
+
     private var nearlyFull: Int { limit / 10 * 9 }
 
     /// Why the node would evict keys once promoted; a replica ignores maxmemory until then.

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import GRDB
 import Localization
+import Platform
 import RuleFormat
 import Rules
 import Samples
