@@ -4,7 +4,7 @@ SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 DEV_TOOL = $(CURDIR)/.build/debug/rcdoctor-dev
 PREFIX = /usr/local
-SLOW = variants clients applications containers deployments captures scale faults repairs advice watched histories chaos procedures hosts fuzz sanitizers try-swiftpm try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs advice watched histories chaos procedures hosts restarts fuzz sanitizers try-swiftpm try-deb
 
 .PHONY: build build-tests build-all dev-tool tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
@@ -70,7 +70,7 @@ clean: ## remove build products
 ## Slow tests; with SHORT=1 each runs a sample
 
 # The cases of Tests/Support/TestSupport/SlowRun.swift.
-variants captures scale watched procedures hosts: export RCDOCTOR_TEST_SLOW = $@
+variants captures scale watched procedures hosts restarts: export RCDOCTOR_TEST_SLOW = $@
 
 test-full: test integration $(SLOW) ## make test, make integration and all slow tests; takes hours
 
@@ -154,6 +154,12 @@ hosts: build-all ## simulated hosts, over SSH; needs root
 	scripts/test all 'HostScanTests$(if $(SHORT),/takenPort)'
 	.ci/install sudo ansible-core python3-redis
 	Tests/Clients/run-rolling-restart "$(PROGRAM)" $(if $(SHORT),cluster)
+
+restarts: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),repl-)
+restarts: build-all ## put other values of each directive into a running server's file, and try each yes
+	scripts/test all RestartSweepTests
+	@awk '/^answers:/ { y += $$2; n += $$4; u += $$6 } END { print y " yes, " n " no, " u " not known" }' \
+		.build/test-logs/selected.log
 
 fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 	scripts/fuzz $(or $(FUZZ_SECONDS),$(if $(SHORT),5,60))

@@ -12,7 +12,7 @@ jobs:
       matrix:
         # All of make test-full but `containers`, which needs cgroup v1.
         target: [variants, clients, applications, deployments, captures, scale, faults, repairs, advice, watched, histories,
-          chaos, procedures, hosts, fuzz, sanitizers, try-swiftpm, try-deb]
+          chaos, procedures, hosts, restarts, fuzz, sanitizers, try-swiftpm, try-deb]
     uses: ./.github/workflows/make.yml
     with:
       target: ${{ matrix.target }}

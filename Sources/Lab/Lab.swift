@@ -117,7 +117,7 @@ extension Lab {
             try directory.checkUnclaimed(ports)
             try PortCheck.requireFree(ports.all)
         }
-        try directory.prepare(lab.ports, kind: lab.kind)
+        try directory.prepare(lab.ports, kind: lab.kind, server: lab.record.server)
         // Before the first server runs, so that `lab down` finds it whatever happens next.
         try lab.record.write(directory)
         return lab

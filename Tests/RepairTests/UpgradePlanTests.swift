@@ -291,9 +291,8 @@ import Testing
         ("db=1", false),
     ])
     func `an old version rejects the ACL rules of newer versions`(rule: String, isSupported: Bool) {
-        #expect(
-            ACLSyntax.isSupported(rule[...], in: ServerVersion(.redis, major: 7, minor: 2, patch: 11)) == isSupported
-        )
+        let version = ServerVersion(.redis, major: 7, minor: 2, patch: 11)
+        #expect(ACLSyntax.acceptance(of: rule, by: version, hasModules: true) == (isSupported ? .accepted : .rejected))
     }
 
     @Test func `there is no order where the new version can't read the data`() throws {

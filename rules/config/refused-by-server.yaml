@@ -36,8 +36,8 @@ explain: |
   A server reads its config file line by line, and exits at the first invalid line: an unknown directive, a value of the
   wrong type or out of range, an unknown unit, an unclosed quote, or a missing include. The server also exits if lines
   conflict (replicaof in cluster mode) or a directory or file is missing. A running node is unaffected until its next
-  restart. rcdoctor recognizes the directives of Redis 3.0 to 8.10 and Valkey 7.2 to 9.2, and the values that Redis 6.2
-  to 8.10 or Valkey 8.1 to 9.2 accept. New servers accept old spellings (slave-priority), but old servers reject new
+  restart. rcdoctor recognizes the directives of Redis 3.0 to 8.12 and Valkey 7.2 to 9.2, and the values that Redis 6.2
+  to 8.12 or Valkey 8.1 to 9.2 accept. New servers accept old spellings (slave-priority), but old servers reject new
   spellings. A directive that resembles no known directive may come from a newer server and is not reported, nor are
   module directives. A name is shown only if it is unlikely to be a password on a line of its own.
 breaks: [startup, saved_passwords]

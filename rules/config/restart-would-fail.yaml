@@ -31,6 +31,9 @@ words:
     not_executable: 'the server would not start, because its user may not execute {value} ({setting})'
     not_searchable: 'the server would not start, because its user may not enter the directory {value} ({setting})'
     not_local: 'the server would not start, because bind names {value}, which is not an address of its host'
+    not_installed: 'the server would not start, because the locale {value} is not installed ({setting})'
+    rejected_rule: 'the server would not start, because it does not know an ACL rule, command or category at {value}'
+    protected_bus: 'the node would not start, because its files have neither "tls-cluster yes" nor "{setting} no"'
     databases: 'the server would not start, because it has keys in more than {value} databases'
     address_changes: '{setting} would be "{value}", so that the server is unreachable at its present address'
     role_changes: '{setting} would be "{value}", so that the server loses its place among the nodes'
@@ -69,6 +72,16 @@ fix:
         if: why = no_path not_readable not_writable not_executable not_searchable
         shell: namei -l {value}
         read_only: true
+      - text: Install the locale on the server's host, or name one of these in the config file.
+        if: why = not_installed
+        shell: locale -a
+        read_only: true
+      - text: Remove the rule at {value}, or load the module that provides it. These categories exist now.
+        if: why = rejected_rule
+        run: ACL CAT
+      - text: If only trusted hosts reach the cluster bus port, permit a bus without TLS in the config file.
+        if: why = protected_bus
+        config: cluster-bus-port-protected-mode no
       - text: Compare the bind line in the config file with the addresses of the host, and correct the line.
         if: why = not_local
         shell: ip -brief address

@@ -427,6 +427,9 @@ restart-would-fail:
       not_executable: '服务器将无法启动，因为它的用户无权执行 {value}（{setting}）'
       not_searchable: '服务器将无法启动，因为它的用户无权进入目录 {value}（{setting}）'
       not_local: '服务器将无法启动，因为 bind 中的 {value} 不是其主机的地址'
+      not_installed: '服务器将无法启动，因为未安装区域设置 {value}（{setting}）'
+      rejected_rule: '服务器将无法启动，因为它不认识 {value} 处的 ACL 规则、命令或类别'
+      protected_bus: '该节点将无法启动，因为它的文件中既没有 "tls-cluster yes"，也没有 "{setting} no"'
       databases: '服务器将无法启动，因为它的键分布在 {value} 个以上的数据库中'
       address_changes: '{setting} 将是 "{value}"，服务器在当前地址上将无法访问'
       role_changes: '{setting} 将是 "{value}"，服务器会失去它在节点中的位置'
@@ -452,6 +455,9 @@ restart-would-fail:
     Sentinel 能否重新连接。"
   fix:
     - 暂时不要重启该服务器。查看路径的哪一部分缺失或不对服务器的用户开放，并更正该部分或配置文件。
+    - 在服务器所在主机上安装该区域设置，或在配置文件中改用下列之一。
+    - 删除 {value} 处的规则，或加载提供该规则的模块。以下是现有的类别。
+    - 如果只有受信任的主机能访问集群总线端口，可在配置文件中允许不使用 TLS 的总线。
     - 把配置文件中的 bind 行与主机的地址对比，并更正该行。
     - 如果当前的角色是正确的，把它写入配置文件。
     - 如果运行中的值是正确的，把该值写入配置文件。

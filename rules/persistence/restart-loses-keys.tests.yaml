@@ -17,4 +17,6 @@ tests:
       outlook:
         - { question: restart, node: "h:1", obstacle: cannot_start }
         - { question: failover, node: "h:2", obstacle: evicts_keys }
+        - { question: restart, node: "h:3", obstacle: data_not_loaded, detail: transactions }
+        - { question: restart, node: "h:4", obstacle: data_not_loaded, detail: preload }
     expect: []

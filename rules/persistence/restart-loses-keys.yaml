@@ -14,6 +14,8 @@ sql: |
       ELSE COALESCE(o.detail, 'other_file') END AS why
   FROM outlook AS o
   WHERE o.question = 'restart' AND o.obstacle IN ('no_persistence', 'data_not_loaded', 'shared_file', 'evicts_keys')
+    -- Two other rules report these, also for replicas and for stopped servers.
+    AND COALESCE(o.detail, '') NOT IN ('transactions', 'preload')
 message: "A restart of {node:node} would lose keys: {why}"
 impact: "Replicas copy the dataset of their master, so they lose the same keys unless a failover comes first."
 words:

@@ -504,6 +504,28 @@ no-volume:
       fix:
         - 先把运行中服务器的文件复制到 {volume}，因为重建容器会删除这些文件。
         - 然后把 dir 设为 {volume}，或调整挂载位置，使该卷包含 {path}。
+preload-file:
+  title: preload-file 会在下次启动时替换数据
+  message: "{node:node} 下次启动时会用 {value} 替换它的数据"
+  cause: 它的配置文件或命令行中有 preload-file
+  impact: 该文件生成之后的所有写入都会丢失，从节点上也是如此。
+  explain: "preload-file（Redis 8.10）只用于一次启动，以恢复备份。每次带着该设置启动时，服务器都会加载指定的文件而不是自己的\
+    数据文件，并替换它的 AOF。CONFIG REWRITE 会把该设置从命令行复制到配置文件中，而 Sentinel 在每次故障转移时都会执行它。"
+  fix:
+    - 除非你正要恢复该文件，否则请在下次启动之前从配置文件中删除 preload-file。
+    - 确保下次启动时没有 --preload-file，配置文件中也没有该设置。在此之前不要执行 CONFIG REWRITE。
+start-skips-transactions:
+  title: 服务器下次启动时会跳过 AOF 中的事务
+  message: "{node:node} 下次启动时会跳过 AOF 中的事务"
+  cause: 该版本以 default 用户的权限加载 AOF，而该用户无权写入所有键
+  impact: 服务器启动时不报错，但会缺少 MULTI、脚本和部分单条命令的写入。它的从节点随后会同步这份不完整的数据集。
+  explain: "有些版本会按 default 用户的权限检查 AOF 中事务的每条命令，并跳过该用户无权执行的命令。像 \"user default off\" \
+    这样的行会使该用户没有任何权限。该缺陷存在于 Redis 7.0 至 8.4.3，以及 7.2.15、8.0.11、8.1.10、9.0.6 和 9.1.2 之前的 \
+    Valkey。已禁用的 default 用户可以拥有全部权限，因为没有人能以该用户登录。"
+  fix:
+    - 暂时不要重启该服务器。给 default 用户全部权限，并保持其禁用。在该用户被禁用之前登录的连接也会获得这些权限。
+    - 在服务器启动之前，给 default 用户全部权限，并保持其禁用。
+    - 在下次启动之前升级该服务器。或者，给 default 用户的客户端单独的用户，然后把 default 用户改为 "off ~* +@all"。
 restart-loses-keys:
   title: 主节点下次重启时会丢失键
   message: "{node:node} 重启会丢失键：{why}"

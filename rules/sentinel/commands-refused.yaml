@@ -10,8 +10,9 @@ sql: |
   WITH gone AS (
     SELECT c.node AS node, GROUP_CONCAT(UPPER(c.command), ', ') AS commands, MAX(UPPER(c.command)) AS command
     FROM missing_command AS c
-    -- Ignore renamed commands if a config file gives the Sentinels the new names with "sentinel rename-command".
-    WHERE NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.renames_for_sentinel = 1)
+    -- Ignore a renamed command if a config file gives the Sentinels its new name with "sentinel rename-command".
+    WHERE NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.renames_for_sentinel = 1
+        AND COALESCE(INSTR(' ' || f.sentinel_renames || ' ', ' ' || c.command || ' '), 1))
       AND c.command NOT IN ('psync', 'replconf', 'migrate')
     GROUP BY c.node
   ),

@@ -30,7 +30,7 @@ struct RCDoctor: AsyncParsableCommand {
                 subcommands: [
                     FailoverCommand.self, DrainCommand.self, SpreadCommand.self,
                     OkToStopCommand.self, UpgradeCommand.self, BackupCommand.self, RebalanceCommand.self,
-                    GetCommand.self, SetCommand.self, PasswordCommand.self,
+                    GetCommand.self, SetCommand.self, PersistCommand.self, PasswordCommand.self,
                 ]
             ),
             CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self, VersionCommand.self]),

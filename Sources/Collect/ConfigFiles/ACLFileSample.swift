@@ -13,6 +13,10 @@ struct ACLFileSample: Sendable {
     private var hasMasks = false
     private(set) var problems: [ConfigProblemFact] = []
     private(set) var failure: FileError?
+    /// The rules of each line of an aclfile, without passwords.
+    private(set) var ruleLines: [(line: Int, rules: [String])] = []
+    /// The lines of an aclfile that some servers reject.
+    private(set) var doubtfulLines: [Int] = []
 
     init(node: NodeName, file: String, files: FileTree, reader: ConfigReader, hasMasks: Bool = false) {
         self.hasMasks = hasMasks
@@ -23,6 +27,8 @@ struct ACLFileSample: Sendable {
             let content = ACLFile(String(savedText: bytes) ?? "")
             users = content.users
             let found = encodingProblems(in: bytes) + problems(in: content, reader: reader)
+            ruleLines = content.ruleLines
+            doubtfulLines = [content.badLine?.line, content.badRule?.line].compactMap(\.self)
             problems = found.compactMap { $0.fact(of: node, origin: file, reader: reader) }
         } catch {
             failure = error
@@ -61,9 +67,12 @@ struct ACLFileSample: Sendable {
         node = config.node
         file = config.file
         let lines = config.lines.lines.filter { $0.directive.name == "user" }
+        let roles = ACLRules.roles(
+            in: config.all("role").compactMap(\.directive.value.secret).map { "role " + $0.reveal() }
+        )
         users = lines.compactMap { line in
             line.directive.value.secret.flatMap { ACLRules("user " + $0.reveal()) }
-                .map { ACLFile.User(line: line.number, rules: $0) }
+                .map { ACLFile.User(line: line.number, rules: $0.defining(roles)) }
         }
     }
 

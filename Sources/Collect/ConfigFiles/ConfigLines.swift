@@ -57,6 +57,8 @@ package struct ConfigLines: Sendable {
     private static let maxLevelsUp = 3
 
     private(set) var lines: [Line] = []
+    /// The lines whose directive is unknown, but may be that of a module or a newer server.
+    private(set) var unlistedLines: [Line] = []
     /// The last line of each directive, by its canonical name.
     private(set) var effectiveLines: [String: Line] = [:]
     /// The effective `bind`, parsed once, because every comparison of two servers needs it.
@@ -64,6 +66,10 @@ package struct ConfigLines: Sendable {
     private(set) var problems: [ConfigProblem] = []
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
+    /// The included files, as the server opens them.
+    private(set) var includedPaths: [String] = []
+    /// The first `include` with a wildcard.
+    private(set) var patternInclude: Line?
     /// The first error that left the directives incomplete.
     package private(set) var failure: FileError?
     private(set) var isReadable = false
@@ -225,6 +231,7 @@ package struct ConfigLines: Sendable {
             if name == "bind" { bind = BoundAddresses([]) }
             if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
         } else if name == "include", directive.argumentCount == 1 {
+            if patternInclude == nil, directive.arguments.contains(where: FileTree.isPattern) { patternInclude = line }
             for path in directive.arguments.flatMap({ paths($0) }) {
                 read(PartialText(path), from: (line.file, line.number), above: above)
             }
@@ -247,7 +254,7 @@ package struct ConfigLines: Sendable {
             return note(at, kind: "include-depth", text: "too many includes or include levels at \(file)")
         }
         filesRead += 1
-        if includer != nil { included.insert(real) }
+        if includer != nil, included.insert(real).inserted { includedPaths.append(file) }
         if let place = deployed?.change(of: path) {
             omission = Omission(.changedFile, at: place)
             return
@@ -312,6 +319,7 @@ package struct ConfigLines: Sendable {
         }
         let unknown = UnknownDirective(directive)
         if unknown.isPlausible {
+            unlistedLines.append(line)
             note(at, kind: "unlisted-directive", text: unknown.text)
         } else {
             note(at, kind: "unknown-directive", text: unknown.text, nearest: unknown.nearest, flaw: unknown.flaw)

@@ -9,9 +9,11 @@ extension ConfigSample {
         // A path inside a container does not identify a directory on the host.
         let data = container == nil ? dataDirectory : files.identity(dataDirectory)
         // With its arguments swapped, the line would begin with the secret name.
-        let renamed = renamedCommands.filter {
-            ServerCommand.find([$0]) != nil || ServerCommand.containers[$0.uppercased()] != nil
+        func isCommand(_ name: String) -> Bool {
+            ServerCommand.find([name]) != nil || ServerCommand.containers[name.uppercased()] != nil
         }
+        let renamed = renamedCommands.filter(isCommand)
+        let sentinelRenames = sentinelArguments(of: "rename-command").compactMap { $0.dropFirst().first?.lowercased() }
         return ConfigFileFact(
             node: node,
             file: file,
@@ -21,10 +23,8 @@ extension ConfigSample {
             busPort: busPort,
             clusterEnabled: clusterEnabled,
             nodesFile: isReadable ? nodesFile : nil,
-            renamesForSentinel: lines.lines.contains {
-                $0.directive.name == "sentinel"
-                    && $0.directive.value.secret?.reveal().lowercased().hasPrefix("rename-command ") == true
-            },
+            renamesForSentinel: !sentinelRenames.isEmpty,
+            sentinelRenames: sentinelRenames.filter(isCommand).joined(separator: " "),
             renamedCommands: renamed.isEmpty ? nil : renamed.joined(separator: " "),
             dataDirectory: isReadable ? data : nil,
             readable: isReadable,
@@ -172,6 +172,14 @@ extension ConfigSample {
     package var renamedCommands: [String] {
         lines.lines.filter { $0.directive.name == "rename-command" }.compactMap {
             $0.directive.value.secret?.reveal().split(separator: " ").first?.lowercased()
+        }
+    }
+
+    /// The arguments of each line `sentinel OPTION …`, which may include passwords.
+    func sentinelArguments(of option: String) -> [[String]] {
+        all("sentinel").compactMap { line in
+            let words = line.directive.value.secret?.reveal().split(separator: " ").map(String.init) ?? []
+            return words.first?.lowercased() == option ? Array(words.dropFirst()) : nil
         }
     }
 

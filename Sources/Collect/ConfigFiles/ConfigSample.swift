@@ -27,6 +27,8 @@ package struct ConfigSample: Sendable {
     var release: ServerRelease?
     /// The version of the running server that was started with the file.
     package var runningVersion: ServerVersion?
+    /// The settings of that server.
+    package var runningSettings: ConfigReply?
     /// Whether the file is known to come from another host.
     var isForeign = false
     /// The nodes.conf beside the config file, in a copy that lacks the directory that `dir` names.
@@ -93,6 +95,9 @@ package struct ConfigSample: Sendable {
     func last(_ name: String) -> ConfigLines.Line? {
         lines.effectiveLines[ConfigName.canonical(name)]
     }
+
+    /// All lines of a directive that may be repeated.
+    func all(_ name: String) -> [ConfigLines.Line] { lines.lines.filter { $0.name == name } }
 
     /// Returns the effective value of a setting; nil if it is unset, empty or secret.
     package func text(_ name: String) -> String? { last(name)?.shownValue.flatMap { $0.isEmpty ? nil : $0 } }

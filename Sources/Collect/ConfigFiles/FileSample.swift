@@ -13,6 +13,7 @@ package struct FileSample: Sendable {
     package var dataFiles: [DataFileSample] = []
     package var runsFrom: [RunsFromFact] = []
     var startupPaths: [StartupPathFact] = []
+    var startupLines: [StartupLineFact] = []
     package var inputs: [InputFact] = []
     package var containers: [ContainerFact] = []
     package var monitors: [SentinelMonitorFact] = []
@@ -32,6 +33,7 @@ package struct FileSample: Sendable {
         dataFiles += other.dataFiles
         runsFrom += other.runsFrom
         startupPaths += other.startupPaths
+        startupLines += other.startupLines
         inputs += other.inputs
         containers += other.containers
         monitors += other.monitors
@@ -66,6 +68,7 @@ package struct FileSample: Sendable {
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)
         try writer.add(startupPaths)
+        try writer.add(startupLines)
         try writer.add(inputs)
         try writer.add(containers)
         try writer.add(monitors)

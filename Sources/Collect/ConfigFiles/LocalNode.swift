@@ -73,6 +73,10 @@ package struct LocalNode: Sendable {
             files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
         }
         files.startupPaths = startupPaths(config)
+        if let directory, let version {
+            let audit = LineAudit(server: sample, version: version, config: config, files: tree, directory: directory)
+            files.startupLines = audit.facts(aclFile: files.aclFiles.first)
+        }
         files.collections =
             files.configs.map(\.collection) + files.nodesConfs.map(\.collection.ignoringFailure)
             + files.logs.map(\.collection.ignoringFailure) + files.aclFiles.map(\.collection.ignoringFailure)
@@ -84,7 +88,11 @@ package struct LocalNode: Sendable {
     private func startupPaths(_ config: ConfigSample?) -> [StartupPathFact] {
         guard let permissions, let directory, config != nil || sample.info?["config_file"] == "" else { return [] }
         return StartupCheck(server: sample, config: config, files: tree, permissions: permissions, directory: directory)
-            .facts { host.addresses(of: process.pid) }
+            .facts {
+                host.addresses(of: process.pid)
+            } locales: {
+                host.output(of: "locale", arguments: ["-a"])
+            }
     }
 
     private func nodesConf(_ config: ConfigSample?, lines: SharedLines) -> NodesConfSample? {

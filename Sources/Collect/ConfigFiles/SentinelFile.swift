@@ -14,7 +14,8 @@ struct SentinelFile: Sendable {
         let host: PartialText
         let port: Int?
         let quorum: Int?
-        let place: String
+        let file: String
+        let line: Int
         var password: PartialText?
         var user: PartialText?
         var peers: Set<PartialText> = []
@@ -23,6 +24,8 @@ struct SentinelFile: Sendable {
         var configEpoch = 0
         /// In milliseconds, by option; a value that is not known is left out.
         var timeouts: [String: Int] = [:]
+
+        var place: String { "\(file):\(line)" }
 
         var address: Endpoint? {
             guard let host = host.known, let port else { return nil }
@@ -57,6 +60,7 @@ struct SentinelFile: Sendable {
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
+    private let runningVersion: ServerVersion?
     /// The position of the first monitor of each name.
     private var monitorIndexes: [PartialText: Int] = [:]
     private var acceptsHostnames = false
@@ -64,6 +68,7 @@ struct SentinelFile: Sendable {
 
     init(_ config: ConfigSample) {
         release = config.release
+        runningVersion = config.runningVersion
         let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.map { line in
             let text = line.secret ?? ""
             return (line: line, arguments: text.split { $0.split(separator: " ", omittingEmptySubsequences: false) })
@@ -119,10 +124,11 @@ struct SentinelFile: Sendable {
             let hint = nearMiss(of: name, among: Self.options.keys).map { ", probably a typo for \"\($0)\"" }
             return "unknown Sentinel option" + (hint ?? "")
         }
-        if let release,
-            release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
+        if let version = runningVersion ?? release?.version,
+            version.number < option.since || name.hasPrefix("primary-") && version.flavour == .redis
         {
-            return line.isAssumed ? nil : "\(release) does not support sentinel \(name)"
+            let reader = runningVersion?.description ?? release?.description ?? ""
+            return line.isAssumed ? nil : "\(reader) does not support sentinel \(name)"
         }
         guard option.count.contains(line.directive.argumentCount - 1) else {
             guard arguments.allSatisfy(\.isKnown) else { return nil }
@@ -176,8 +182,14 @@ struct SentinelFile: Sendable {
         }
         let port = arguments[3].known.map(Self.number)
         let quorum = arguments[4].known.map(Self.number)
-        let place = "\(line.file):\(line.number)"
-        var monitor = Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place)
+        var monitor = Monitor(
+            name: arguments[1],
+            host: arguments[2],
+            port: port,
+            quorum: quorum,
+            file: line.file,
+            line: line.number
+        )
         if isComplete { monitor.timeouts = Self.defaultTimeouts }
         if monitorIndexes[monitor.name] == nil { monitorIndexes[monitor.name] = monitors.count }
         monitors.append(monitor)

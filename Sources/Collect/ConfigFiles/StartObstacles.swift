@@ -13,9 +13,11 @@ struct StartObstacles {
         self.config = config
         guard config.isReadable else { return }
         checkMode()
+        checkRelease()
         checkListeners()
         checkUsers()
         checkRenames()
+        checkModules()
         checkPaths()
         checkDefaultNames()
         checkMounts()
@@ -37,6 +39,29 @@ struct StartObstacles {
             note("replicaof", text: "replicaof is not allowed in cluster mode, where roles are stored in nodes.conf")
         }
         note("sentinel", text: "sentinel directives are not allowed in the config file of a cluster node")
+    }
+
+    /// What other releases accept, but not the one that will read the file.
+    private mutating func checkRelease() {
+        guard case .known(let version) = config.reader else { return }
+        for line in config.lines.lines where !line.isAssumed && !line.hasUnknownSecret {
+            // A patch release or a fork may accept more than the release that was measured.
+            guard config.runningSettings?[line.name] != line.directive.value,
+                let expected = SettingTable.expectation(of: line.directive, in: version)
+            else { continue }
+            let release = "\(version.flavour) \(version.major).\(version.minor)"
+            note(line, text: "in \(release), \(line.directive.name) takes \(expected)", kind: "bad-value")
+        }
+        if let line = config.lines.patternInclude, version.number < 70_000 {
+            note(line, text: "wildcards in include require Redis 7.0 or later", kind: "bad-value")
+        }
+        // A running node may have these settings on its command line, which the simulation of a restart considers.
+        if config.clusterEnabled == true, config.isComplete, config.runningVersion == nil,
+            ClusterBusProtection.preventsStart(of: version, value: config.text)
+        {
+            let remedy = "or '\(ClusterBusProtection.waiver)' if only trusted hosts reach its cluster bus port"
+            note("cluster-enabled", text: "this cluster node needs 'tls-cluster yes', \(remedy)")
+        }
     }
 
     private mutating func checkListeners() {
@@ -63,6 +88,13 @@ struct StartObstacles {
             } else if !names.insert(arguments[0]).inserted {
                 note(line, text: "the user is already defined on an earlier line, which is an error in 7.0 and later")
             }
+        }
+    }
+
+    private mutating func checkModules() {
+        var paths: Set<String?> = []
+        for line in config.all("loadmodule") where !line.isAssumed && !paths.insert(line.shownValue).inserted {
+            note(line, text: "an earlier line has loaded this module already")
         }
     }
 
@@ -152,6 +184,7 @@ struct StartObstacles {
         let read = ["aclfile", "loadmodule"] + (config.usesTLS ? tls : [])
         var owners = [config.file: "the config file"]
         let written = ["logfile", "unixsocket", "dbfilename"]
+        if let pidFile = config.text("pidfile") { owners[FilePath.absolute(pidFile, in: data)] = "pidfile" }
         for name in read + written + (config.clusterEnabled == true ? ["cluster-config-file"] : []) {
             let directive = config.last(name)?.directive
             guard let value = name == "loadmodule" ? directive?.shownValue : directive?.arguments.first, !value.isEmpty

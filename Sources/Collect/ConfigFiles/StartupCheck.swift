@@ -14,8 +14,10 @@ struct StartupCheck {
     /// The server's working directory.
     let directory: String
 
-    /// - Parameter hostAddresses: returns the IPv4 addresses that the server could bind; empty if they are unknown.
-    func facts(hostAddresses: () -> Set<Substring>) -> [StartupPathFact] {
+    /// - Parameters:
+    ///   - hostAddresses: returns the IPv4 addresses that the server could bind; empty if they are unknown.
+    ///   - locales: returns the output of `locale -a`.
+    func facts(hostAddresses: () -> Set<Substring>, locales: () -> String?) -> [StartupPathFact] {
         var data = config.map(DataDirectory.init) ?? DataDirectory(directory: directory)
         data.directory = savedDirectory
         data.rdbName = setting("dbfilename") ?? data.rdbName
@@ -30,7 +32,8 @@ struct StartupCheck {
             in: files,
             setting: setting
         )
-        return (paths + scripts).map(fact) + addressFacts(among: hostAddresses)
+        return paths.map { fact($0) } + repeatablePaths.map { fact($0, isRepeatable: true) }
+            + addressFacts(among: hostAddresses) + localeFacts(among: locales)
     }
 
     /// What the file leaves out may be on the command line, and then has its running value again.
@@ -52,27 +55,60 @@ struct StartupCheck {
             ? directory : config?.dataDirectory ?? directory
     }
 
-    private var scripts: [StartupPath] {
-        (server.sentinel?.masters ?? []).flatMap { group in
-            ["notification-script", "client-reconfig-script"].compactMap { name in
-                group.line.text(name).map {
-                    StartupPath(
-                        setting: name,
-                        path: FilePath.absolute($0, in: directory),
-                        access: .execute,
-                        absence: .exits
-                    )
-                }
+    /// The paths of the directives that count on each of their lines, so that no option overrides them.
+    private var repeatablePaths: [StartupPath] {
+        func needs(_ setting: String, _ access: StartupPath.Access, _ paths: [String]) -> [StartupPath] {
+            paths.withoutDuplicates.map { path in
+                let absolute = FilePath.absolute(path, in: savedDirectory)
+                return StartupPath(setting: setting, path: absolute, access: access, absence: .exits)
             }
         }
+        let scripts = ["notification-script", "client-reconfig-script"].flatMap { name in
+            let running = (server.sentinel?.masters ?? []).compactMap { $0.line.text(name) }
+            return needs(name, .execute, running + (config?.sentinelArguments(of: name).compactMap(\.last) ?? []))
+        }
+        // The dynamic loader searches for a module without a directory.
+        let saved = config?.all("loadmodule").compactMap(\.shownValue) ?? []
+        let modules = saved + (server.details?.loadedModules.compactMap(\.path) ?? [])
+        // A server enters each directory as it reads the line.
+        let earlierDirectories = config?.all("dir").dropLast().compactMap(\.shownValue) ?? []
+        return scripts + needs("loadmodule", .read, modules.filter { $0.contains("/") })
+            + needs("include", .read, config?.lines.includedPaths ?? [])
+            + needs("dir", .search, earlierDirectories.filter { $0.hasPrefix("/") })
     }
 
-    private func fact(_ need: StartupPath) -> StartupPathFact {
+    private func localeFacts(among locales: () -> String?) -> [StartupPathFact] {
+        let name = "locale-collate"
+        guard let locale = setting(name), !["C", "POSIX"].contains(locale) else { return [] }
+        // The C library lists en_US.UTF-8 as en_US.utf8.
+        func normalized(_ locale: some StringProtocol) -> String {
+            let parts = locale.split(separator: ".", maxSplits: 1)
+            return (parts.first.map { String($0) } ?? "") + parts.dropFirst().joined().lowercased().filter { $0 != "-" }
+        }
+        let installed = locales()?.split(separator: "\n").map(normalized) ?? []
+        let isChanged = locale != runningValue(of: name)
+        let result: StartupResult =
+            if installed.contains(normalized(locale)) {
+                .ok
+            } else if installed.contains("POSIX") {
+                .notInstalled
+            } else {
+                isChanged ? .unknown : .ok
+            }
+        return [StartupPathFact(node: server.name, setting: name, path: locale, result: result, changed: isChanged)]
+    }
+
+    private func fact(_ need: StartupPath, isRepeatable: Bool = false) -> StartupPathFact {
         var (result, path) = test(need.path, for: need.access, absence: need.absence)
+        if isRepeatable {
+            return StartupPathFact(node: server.name, setting: need.setting, path: path, result: result, changed: false)
+        }
         var isChanged = server.config != nil && setting(need.setting) != runningValue(of: need.setting)
         if need.setting == "dir" {
             // The server reports its directory without symbolic links.
-            isChanged = path != directory && (try? files.status(need.path)) != (try? files.status(directory))
+            let hasLink = (Self.directories(above: need.path) + [need.path]).map(files.link).contains { $0 != nil }
+            let isAlias = hasLink && (try? files.status(need.path)) == (try? files.status(directory))
+            isChanged = path != directory && !isAlias
             if result == .ok, isChanged { result = .moved }
             if result == .ok { path = directory }
         }

@@ -29,7 +29,7 @@ package struct StartupPath: Sendable {
 
     private static let tlsFiles = [
         "tls-cert-file", "tls-key-file", "tls-ca-cert-file", "tls-client-cert-file", "tls-client-key-file",
-        "tls-dh-params-file",
+        "tls-dh-params-file", "tls-ca-cert-dir", "tls-alt-cert-file", "tls-alt-key-file",
     ]
 
     /// The paths of a server that starts with only its config file.

@@ -232,6 +232,14 @@ package struct HostSample: Sendable {
         SavedCredentials(of: node, in: files) ?? SavedCredentials(of: node, in: cachedFiles)
     }
 
+    /// The config file of a running or stopped server.
+    package func config(of node: NodeName) -> ConfigSample? {
+        (files.configs + cachedFiles.configs).first { $0.runningNode == node }
+    }
+
+    /// The user as which a server runs, or would be started; nil if that is unknown.
+    package func user(of node: NodeName) -> String? { process(of: node)?.user ?? stoppedServer(named: node)?.user }
+
     /// The commands that the config file of a running or stopped server renames, in lower case.
     package func renamedCommands(of node: NodeName) -> [String] {
         (files.configs + cachedFiles.configs).filter { $0.node == node }.flatMap(\.renamedCommands)

@@ -38,6 +38,7 @@ struct RunningFiles: Sendable {
             }
             config?.runningNode = node.name
             config?.runningVersion = node.info.flatMap { ServerVersion(info: $0) }
+            config?.runningSettings = node.config
             if let reportedPath { files.runsFrom.append(Self.runsFrom(node.name, word: reportedPath, config: config)) }
             // An unreadable file provides no further facts.
             let readable = config.flatMap { $0.isReadable ? $0 : nil }

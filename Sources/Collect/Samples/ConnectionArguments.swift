@@ -80,7 +80,7 @@ package struct ConnectionArguments: Sendable {
     // MARK: - Commands of rcdoctor
 
     /// The subcommands that take a single target, followed by nodes.
-    private static let subcommandsWithNodes: Set = ["drain", "failover", "ok-to-stop"]
+    private static let subcommandsWithNodes: Set = ["drain", "failover", "ok-to-stop", "persist"]
 
     /// The target for a command that is about no particular node; empty if a name or an option selects the cluster.
     package var targetPlaceholder: [String] { cluster == nil && !selectsContainers ? ["HOST:PORT"] : [] }
@@ -120,7 +120,7 @@ package struct ConnectionArguments: Sendable {
     private func options(for subcommand: String) -> [String]? {
         switch subcommand {
         case "scan", "fix", "why", "watch", "upgrade", "ok-to-stop", "password", "mcp": allOptions
-        case "drain", "spread", "failover", "set", "backup", "rebalance": allOptions
+        case "drain", "spread", "failover", "set", "persist", "backup", "rebalance": allOptions
         case "get", "keys", "status": nodeOptions
         default: nil
         }

@@ -19,6 +19,20 @@ package struct DetailFacts: Sendable {
         }
     }
 
+    /// A module that was loaded from a file; servers report the path and the arguments from 7.0 on.
+    package struct LoadedModule: Sendable {
+        package let name: String
+        package let path: String?
+        /// Separated by spaces; any of them may be a password.
+        package let arguments: Secret
+
+        package init(name: String, path: String?, arguments: Secret) {
+            self.name = name
+            self.path = path
+            self.arguments = arguments
+        }
+    }
+
     /// Both ends of the scan's own connection, as the server lists them; `laddr` came with 6.2.
     package var ownConnection: (client: Endpoint?, server: Endpoint?)?
     /// Whether a tunnel, a proxy or NAT lies between us and the server; nil if unknown.
@@ -55,6 +69,7 @@ package struct DetailFacts: Sendable {
     package var peerCredentials: (user: String, password: Secret)?
     package var aclLog: [ACLLogFact] = []
     package var modules: [ModuleFact] = []
+    package var loadedModules: [LoadedModule] = []
     package var libraries: [Library] = []
     package var busLinks: [BusLinkFact] = []
     package var advertisedEndpoints: [AdvertisedEndpointFact] = []

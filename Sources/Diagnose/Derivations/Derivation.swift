@@ -51,6 +51,7 @@ package enum Derivations {
             try writer.add(AuthenticationDerivation.answers(of: authentication, in: db))
             for derivation in last { try add(derivation, in: db, to: writer) }
 
+            try writer.add(LossyStartDerivation.derive(from: db, authentication: authentication))
             try writer.add(CopyDerivation.derive(from: db, samples: samples))
             let timeline = try TimelineDerivation.derive(from: db)
             try writer.add(timeline)

@@ -19,6 +19,8 @@ package struct QuestionAnswer: Sendable {
         case checked(count: Int)
         case obstacle(OutlookObstacle, setting: String?)
         case gap(OutlookGap, node: NodeName, setting: String?, value: String?)
+        /// The place is `FILE:LINE`.
+        case line(StartupDoubt, place: String, setting: String?)
         /// A finding reports a fault that the model does not simulate.
         case finding
         /// There is no replica, cluster or Sentinel.
@@ -94,6 +96,7 @@ struct Answers {
                     peer: row["peer"],
                     setting: row["setting"],
                     value: row["value"],
+                    detail: row["detail"],
                     mitigated: row["mitigated"] ?? false
                 )
             }
@@ -135,6 +138,9 @@ struct Answers {
         if let row = OutlookGap.allCases.lazy.compactMap({ gap in own.first { $0.gap == gap } }).first,
             let gap = row.gap
         {
+            if gap == .unverifiedLine, let doubt = row.detail.flatMap(StartupDoubt.init), let place = row.value {
+                return answer(.notKnown, .line(doubt, place: place, setting: row.setting))
+            }
             return answer(.notKnown, .gap(gap, node: row.node, setting: row.setting, value: row.value))
         }
         return doubt == nil ? answer(.yes, .checked(count: own.count)) : answer(.notKnown, .finding, by: doubt)

@@ -57,6 +57,8 @@ package struct Examination: Sendable {
     package var nodesWithUnknownLease: Set<NodeName> = []
     /// Whether the datasets that replication IDs don't relate were compared; a plain scan does not compare them.
     package var hasComparedDatasets = false
+    /// What the comparisons that were left out would have to do; a dry run only reads.
+    package var unmetComparisonNeeds: [ComparisonNeed] = []
     /// Nil unless the slots were measured for a rebalance.
     package var slotSizes: SlotSizes?
     /// How suggested commands reach the host of a node.

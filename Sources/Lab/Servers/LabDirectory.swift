@@ -32,11 +32,11 @@ package struct LabDirectory: Sendable, Hashable {
     package var hasRecord: Bool { FileManager.default.fileExists(atPath: record) }
 
     /// Makes the directories and writes the configuration of nodes that have none yet.
-    func prepare(_ ports: LabPorts, kind: LabKind = .cluster) throws(LabError) {
+    func prepare(_ ports: LabPorts, kind: LabKind = .cluster, server: String) throws(LabError) {
         for port in ports.all {
             try LabFile.makeDirectory(node(port))
             if !FileManager.default.fileExists(atPath: config(port)) {
-                try LabFile.write(kind.config(port: port, of: ports), to: config(port))
+                try LabFile.write(kind.config(port: port, of: ports, server: server), to: config(port))
             }
         }
     }

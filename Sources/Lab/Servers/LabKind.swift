@@ -11,8 +11,10 @@ package enum LabKind: String, Sendable, Codable {
     var servers: Int { self == .replicated ? 3 : 6 }
 
     /// The configuration of one server; the first port is the master's.
-    func config(port: Int, of ports: LabPorts) -> String {
-        guard self != .cluster, let place = ports.all.firstIndex(of: port) else { return NodeConfig.text(port: port) }
+    func config(port: Int, of ports: LabPorts, server: String) -> String {
+        guard self != .cluster, let place = ports.all.firstIndex(of: port) else {
+            return NodeConfig.text(port: port, server: server)
+        }
         let master = ports.all.first ?? port
         if place >= 3 { return NodeConfig.sentinel(port: port, master: master) }
         return NodeConfig.server(port: port, master: place == 0 ? nil : master)

@@ -1,3 +1,5 @@
+import ClusterModel
+
 /// The tutorial's `redis.conf`, plus the settings that a practice cluster needs.
 package enum NodeConfig {
     /// The config of a non-cluster server, which is a replica if `master` is given.
@@ -32,7 +34,20 @@ package enum NodeConfig {
         logfile redis.log
         """
 
-    package static func text(port: Int) -> String {
+    /// The config of a cluster node for this server binary.
+    package static func text(port: Int, server: String) -> String {
+        guard ServerBinary.version(of: server).map(ClusterBusProtection.isOnByDefault) == true else {
+            return text(port: port)
+        }
+        return text(port: port) + """
+
+            # This version starts a cluster node without TLS only on request.
+            \(ClusterBusProtection.waiver)
+
+            """
+    }
+
+    private static func text(port: Int) -> String {
         """
         # A node of rcdoctor's practice cluster (rcdoctor lab). These six lines are the tutorial's:
         port \(port)

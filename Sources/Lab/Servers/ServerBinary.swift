@@ -1,3 +1,4 @@
+package import ClusterModel
 import Foundation
 import Platform
 
@@ -17,6 +18,11 @@ package enum ServerBinary {
             for directory in directories where isProgram("\(directory)/\(name)") { return "\(directory)/\(name)" }
         }
         throw LabError.noServer
+    }
+
+    /// Nil if the binary does not run; its start reports why.
+    package static func version(of path: String) -> ServerVersion? {
+        (try? SystemUtility([path, "--version"]).run()).flatMap { ServerVersion(versionOutput: $0.text) }
     }
 
     /// Debian's `redis-server` is a link to `redis-check-rdb`: `/proc/PID/exe` shows the link's target.

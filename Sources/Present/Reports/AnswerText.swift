@@ -33,7 +33,7 @@ struct AnswerText {
         }
     }
 
-    /// Apart from a "no", each reason fits the rest of a line of 80 columns.
+    /// Apart from a "no" and a path, each reason fits the rest of a line of 80 columns.
     var reason: String { reason(naming: answer.cause?.rule.id) }
 
     /// The reason below the problems of a report, which does not repeat the rule of the only problem.
@@ -51,6 +51,8 @@ struct AnswerText {
             text(of: obstacle) + reference(to: [setting, ruleID])
         case .gap(let gap, let node, let setting, let value):
             text(of: gap, at: report.labels[node], setting: setting ?? "", value: value ?? "")
+        case .line(let doubt, let place, let setting):
+            doubt.text(at: place, setting: setting, in: language)
         case .finding where answer.value == .no:
             (answer.finding?.rule.title ?? "") + reference(to: [ruleID])
         case .finding:
@@ -133,6 +135,8 @@ struct AnswerText {
         case .notInSync: language.localized("\(node) is not in sync")
         case .undiscovered: language.localized("the Sentinels have not found every replica yet")
         case .votesUnknown: language.localized("some Sentinels may be unable to vote or to lead")
+        case .unverifiedLine: StartupDoubt.unknownEffect.text(at: value, setting: nil, in: language)
+        case .binaryReplaced: language.localized("the binary of \(node) has changed since its start")
         case .commandLine where setting.isEmpty:
             language.localized("compare the start options of \(node) with its settings")
         case .commandLine: language.localized("check the start options of \(node) for \(setting)")
@@ -141,7 +145,7 @@ struct AnswerText {
         case .untestedSetting: language.localized("\(setting) would differ on \(node)")
         case .differentUser: language.localized("check the rules of the ACL user \"\(value)\" on \(node)")
         case .credentialsUnknown: language.localized("the passwords that \(node) would use are unknown")
-        case .connectionUntested: language.localized("new connections from \(node) were not tested")
+        case .connectionUntested: language.localized("new connections from \(node) were not tested") + optionForShell
         case .newerFormat: language.localized("the RDB version of \(node) may be newer than this rcdoctor")
         }
     }
@@ -150,6 +154,8 @@ struct AnswerText {
         let option = report.connection.optionForMoreFiles
         return option.map { language.localized(" (add \($0))") } ?? ""
     }
+
+    private var optionForShell: String { report.connection.hasRemoteShell ? "" : optionForFiles }
 
     private var optionForPermissions: String {
         report.connection.hasRemoteShell ? optionForFiles : language.localized(" (needs root)")

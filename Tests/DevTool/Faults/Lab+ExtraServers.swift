@@ -19,7 +19,7 @@ extension Lab {
         try LabFile.makeDirectory(directory.node(port))
         let addedLines = try await addressLines(port) + accessLines + lines
         try LabFile.write(
-            NodeConfig.text(port: port) + addedLines.map { $0 + "\n" }.joined(),
+            NodeConfig.text(port: port, server: record.server) + addedLines.map { $0 + "\n" }.joined(),
             to: directory.config(port)
         )
         try await launch(port)

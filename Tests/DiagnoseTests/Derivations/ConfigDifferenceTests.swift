@@ -106,7 +106,8 @@ import Testing
     @Test("passwords are compared by number; with an aclfile requirepass is not")
     func secrets() throws {
         for hasACLFile in [false, true] {
-            let store = try store(live: ["aclfile": hasACLFile ? "users.acl" : ""], written: [])
+            let path = hasACLFile ? "users.acl" : ""
+            let store = try store(live: ["aclfile": path], written: [("aclfile", path)])
             try store.add([
                 SecretFact(node: "h:1", name: "requirepass", isSet: true, valueNumber: 1),
                 SecretFact(node: "h:1", name: "masterauth", isSet: true, valueNumber: 1),

@@ -18,7 +18,7 @@ import Testing
     @Test func removesOnlyWhatALabMade() throws {
         let directory = LabDirectory(path)
         defer { try? FileManager.default.removeItem(atPath: directory.path) }
-        try directory.prepare(.tutorial)
+        try directory.prepare(.tutorial, server: ServerBinary.locate())
         try LabFile.write("mine", to: directory.path + "/notes.txt")
         try directory.remove(.tutorial)
         #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == ["notes.txt"])

@@ -197,18 +197,26 @@ extension RealClusters {
         }
 
         @Test(
-            "an unchanged server shows that a CONFIG SET left the protective settings alone",
-            .requires(.server(.redis72))
+            "without access to the files, an equal peer proves nothing, and the printed command leads to a yes",
+            .requires(.server(.redis72)),
+            arguments: [["CONFIG", "SET", "slowlog-max-len", "256"], ["ACL", "SETUSER", "app", "on"]]
         )
-        func unchangedPeer() async throws {
-            try await TestCluster.withDaemons(
-                nodes: 2,
-                executables: [ServerExecutable.redis72.path],
-                settings: { _ in ["requirepass \"\"", "masterauth \"\""] }
-            ) { group in
-                try group[1].execute("CONFIG", "SET", "slowlog-max-len", "256")
-                let answer = try await group.doctor("ok-to-stop", group[0].name, group[1].name, "--no-host")
-                #expect(answer.exit == 0, "\(answer.text)")
+        func persist(change: [String]) async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                let question = ["ok-to-stop", group[0].name, group[1].name, "--no-host"]
+                try group[1].askAll([change])
+                let refused = try await group.doctor(question)
+                #expect(refused.exit == 1)
+                let command = try #require(refused.output.split(separator: "\n").last)
+                let unconfirmed = try await group.shell(command + " --yes")
+                #expect(unconfirmed.exit != 0, "\(unconfirmed.text)")
+                #expect(try await group.doctor(question).exit == 1)
+
+                let saved = try await group.shell("printf 'rewrite\\nyes\\n' | script -qfec '\(command)' /dev/null")
+                #expect(saved.exit == 0, "\(saved.text)")
+                #expect(group[1].directory.read("redis.conf")?.contains(change[2]) == true)
+                let accepted = try await group.doctor(question)
+                #expect(accepted.exit == 0, "\(accepted.text)")
             }
         }
 
@@ -227,6 +235,24 @@ extension RealClusters {
                 _ = try await group.shell(String(try #require(save, "\(refused.text)")))
                 let accepted = try await group.doctor(command)
                 #expect(accepted.exit == 0, "\(accepted.text)")
+            }
+        }
+
+        @Test("persist saves a change to a file that it has read, but erases no edit", arguments: [false, true])
+        func persistWithFiles(isEdited: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].execute("CONFIG", "SET", "maxmemory", "1gb")
+                if isEdited {
+                    try await wait(for: "an uptime of 3 s") {
+                        try Int(group[0].info("uptime_in_seconds") ?? "") ?? 0 >= 3
+                    }
+                    try group[0].appendToConfig("timeout 77")
+                }
+                let run = try await group.applyMaintenance("persist", group[0].name)
+                let text = try #require(group[0].directory.read("redis.conf"))
+                #expect((run.exit == 0) == !isEdited, "\(run.text)")
+                #expect(text.contains("maxmemory") == !isEdited)
+                #expect(text.contains("timeout 77") == isEdited)
             }
         }
 

@@ -61,6 +61,19 @@ extension RealClusters {
         }
 
         @Test(
+            "a cluster without TLS starts on Redis 8.12",
+            .tags(.long),
+            .requires(.server(.redis88)),
+            .built(.redis812)
+        )
+        func protectedBus() async throws {
+            try await expectNoLostWrites(in: Case(topology: .cluster, old: .redis88, new: .redis812)) { group, _ in
+                try await move(group, to: .redis812)
+                try await expectAll(of: group, toRun: .redis812)
+            }
+        }
+
+        @Test(
             "an upgrade and its printed rollback lose no acknowledged write",
             .tags(.long),
             .requires(.server(.redis72), .server(.valkey90), .server(.valkey91)),

@@ -53,6 +53,48 @@ extension RealClusters {
             }
         }
 
+        @Test("writes that need a connection between replicas are not known without a test", arguments: [0, 1])
+        func untestedConnection(required: Int) async throws {
+            let settings = { (index: Int) in
+                let address = "127.0.0.\(index + 1)"
+                return ["min-replicas-to-write \(required)"]
+                    + (index == 0 ? [] : ["bind 127.0.0.1 \(address)", "replica-announce-ip \(address)"])
+            }
+            try await TestCluster.withDaemons(nodes: 3, settings: settings) { group in
+                try await group.scan(options: "--no-host").report.expect(
+                    "failover",
+                    is: required == 0 ? "yes" : "not_known"
+                )
+                try await group.scan().report.expect("failover", is: "yes")
+            }
+        }
+
+        @Test("the Sentinels must know the new name of each renamed command", .tags(.long))
+        func partlyRenamed() async throws {
+            let settings = ["rename-command SLAVEOF follow", "rename-command CLIENT connection"]
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                topology: .replication(sentinels: 3),
+                settings: { _ in settings }
+            ) {
+                group in
+                for sentinel in group.sentinels {
+                    try sentinel.execute("SENTINEL", "SET", "main", "rename-command", "SLAVEOF", "follow")
+                }
+                let report = try await group.scan(from: [group.sentinels[0].name]).report
+                report.expect("failover", is: "no", by: "sentinel/commands-refused")
+            }
+        }
+
+        @Test("a role that grants less on the replica is not a yes", .built(.valkey92), arguments: ["+@all", "+ping"])
+        func roles(rules: String) async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.valkey92.realPath]) { index in
+                ["save 3600 1", "role writer ~* \(index == 0 ? "+@all" : rules)", "user app on >secret role=writer"]
+            } body: { group in
+                try await group.scan().report.expect("failover", is: rules == "+@all" ? "yes" : "not_known")
+            }
+        }
+
         @Test("the Sentinels never see a replica that announces a host name", .tags(.long))
         func unresolvedName() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in

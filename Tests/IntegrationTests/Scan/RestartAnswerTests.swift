@@ -60,6 +60,20 @@ extension RealClusters {
             }
         }
 
+        @Test("a dir that was edited in place, to a directory that looks the same")
+        func similarDirectory() async throws {
+            try await withPair(["save 3600 1"]) { group in
+                let other = group.directory.file("other")
+                let text = try #require(group[0].directory.read("redis.conf"))
+                try group[0].directory.write(
+                    text.replacing("dir \(group[0].path)", with: "dir \(other)"),
+                    to: "redis.conf"
+                )
+                try #require(try await group.shell("cp -a \(group[0].path) \(other)").exit == 0)
+                try await group.scan().report.expect("restart", is: "no", by: "persistence/restart-loses-keys")
+            }
+        }
+
         @Test(
             "a server without persistence is a warning, and a notice if it is a cache",
             arguments: [("noeviction", "warning"), ("allkeys-lru", "notice")]
@@ -200,7 +214,8 @@ extension RealClusters {
                 try group[0].execute("CONFIG", "SET", "port", "0")
                 if losesKeys { try group[0].appendToConfig("appendonly yes") }
                 let report = try ScanReport(try await group.doctor(["scan", group[0].directory.file("s"), "--json"]))
-                report.expect("restart", is: losesKeys ? "no" : "yes")
+                // The file would open a port again, which another process may have taken.
+                report.expect("restart", is: losesKeys ? "no" : "not_known")
                 #expect(report.findings(of: "auth/default-user-open-and-exposed").isEmpty)
 
                 #expect(try await group[0].restartCleanly())

@@ -79,6 +79,11 @@ extension Trait where Self == ConditionTrait {
         }
     }
 
+    /// Skips the test unless this server was built from source; CI has only the packaged ones.
+    package static func built(_ server: ServerExecutable) -> Self {
+        .enabled(if: server.isHere, "needs \(server.name), built from source as CONTRIBUTING.md describes")
+    }
+
     /// Left to `make variants`.
     ///
     /// - Parameter test: what covers the same behaviour in `make test` or `make integration`.

@@ -2,7 +2,7 @@ import Foundation
 
 /// A target of `make test-full` that runs tests or cases which both test levels leave out.
 package enum SlowRun: String, Sendable {
-    case variants, captures, scale, watched, procedures, hosts
+    case variants, captures, scale, watched, procedures, hosts, restarts
 
     /// The value of RCDOCTOR_TEST_SLOW, which these targets set to their own name.
     package static let current = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_SLOW"].flatMap(Self.init)

@@ -1,11 +1,14 @@
 import ArgumentParser
 import ClusterModel
+import Diagnosis
 import Examination
 import HostAccess
 import Localization
 import Nodes
 import Platform
 import RepairExecution
+import RepairPlanning
+import Reports
 import RuleLoading
 import Samples
 
@@ -21,14 +24,19 @@ struct ExaminationRun {
     let memory = ScanMemory.persistent()
     /// Set for a command that plans repairs, and therefore compares the datasets that replication IDs don't relate.
     var comparer: DatasetComparer?
+    /// What may confirm a comparison that changes a setting; nil in a dry run.
+    var comparisonConsent: (policy: ConfirmationPolicy, style: TerminalStyle)?
     /// Whether the examinations include the leases of drained nodes.
     var readsLeases = false
     /// Set if the examinations include the sizes of the slots.
     var census: SlotCensus?
 
     /// Makes the examinations include what a plan needs besides the findings.
-    mutating func prepareForPlanning() {
-        comparer = DatasetComparer()
+    ///
+    /// - Parameter confirmation: nil for a dry run, which only reads.
+    mutating func prepareForPlanning(applyingWith confirmation: ConfirmationPolicy?, flags: ReportFlags) {
+        comparer = DatasetComparer(startsServers: confirmation != nil)
+        comparisonConsent = confirmation.map { ($0, ReportWriter(flags: flags).style) }
         readsLeases = true
     }
 
@@ -77,9 +85,29 @@ struct ExaminationRun {
             examination.nodesWithUnknownLease = leases.refusing.union(leases.silent)
             return examination
         }
-        let examination = try await scanWithResults()
+        var examination = try await scanWithResults()
         guard let comparer, !InterruptHandler.wasInterrupted else { return examination }
 
+        if try await compare(in: examination, with: comparer, isInterruptible: isInterruptible) {
+            examination = try await scanWithResults()
+        }
+        if let (policy, style) = comparisonConsent, isInterruptible || policy.skipsPrompt {
+            let (labels, target) = (examination.diagnosis.labels, examination.targets.first)
+            let isConfirmed = await comparer.requestSettings {
+                ComparisonStep($0, labels: labels, style: style).confirm(with: policy, target: target)
+            }
+            // The servers may have changed during a prompt.
+            if isConfirmed { return try await examine(given, isInterruptible: isInterruptible, scan: scan) }
+        }
+        examination.unmetComparisonNeeds = await comparer.unmetNeeds
+        examination.hasComparedDatasets = examination.unmetComparisonNeeds.isEmpty
+        return examination
+    }
+
+    /// Returns whether there are new results.
+    private func compare(in examination: Examination, with comparer: DatasetComparer, isInterruptible: Bool)
+        async throws -> Bool
+    {
         let line = ProgressLine()
         let work = Task { [access] in await comparer.compare(in: examination, access: access, progress: line.show) }
         let interrupt = isInterruptible ? InterruptHandler { work.cancel() } : nil
@@ -91,7 +119,7 @@ struct ExaminationRun {
         interrupt?.end()
         line.end()
         if isInterruptible, InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        return hasNewResults ? try await scanWithResults() : examination
+        return hasNewResults
     }
 
     func sources(_ seeds: [Endpoint]) -> Sources {

@@ -207,13 +207,15 @@ struct ApplyRun {
             options.rewritesUnreadFiles = Prompt.receives(word, to: files.question, request: request)
         }
         guard mustSave, !options.rewritesUnreadFiles else { return }
-        let next = files.repeating { option in
+        func command(adding option: String) -> String {
             guard let journal, plan.maintenance?.isUndo == true else {
                 return examination.command(applying: plan, adding: [option])
             }
             let connection = scanner.access.commandLine
             return plan.request.command("--undo", journal: journal.path, connection: connection, options: [option])
         }
+        let isOnlySave = plan.steps.allSatisfy(\.action.rewritesFile)
+        let next = isOnlySave ? files.consenting(by: command) : files.repeating(by: command)
         printer.show(next, labels: examination.diagnosis.labels)
         throw RepairSession.refusal(because: printer.language.localized("the change can't be saved."))
     }

@@ -117,6 +117,18 @@ extension RestoreRun {
         )
     }
 
+    func showCommand(convertingOneOf paths: [String], for target: Examination?) {
+        Output.result(
+            language.localized(
+                """
+                Only a temporary server can read the keys of an AOF, and a dry run starts none. The restore first \
+                compares the keys with the target, and asks before it writes any:\n
+                """
+            )
+        )
+        Output.result("  \(command(restoring: paths, to: target))\(conflictOptions)\n")
+    }
+
     func showCommand(afterDryRunOf jobs: [Job]) {
         let count = jobs.reduce(0) { $0 + $1.plan.writes }
         Output.result(language.localized("This was a dry run. To write \(count, "key"):\n"))

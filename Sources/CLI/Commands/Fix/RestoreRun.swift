@@ -44,7 +44,12 @@ struct RestoreRun {
     func run(_ paths: [String], to named: [Endpoint], style: TerminalStyle) async throws {
         let target = named.isEmpty ? nil : try await examining.rescan(named)
         var jobs: [Job] = []
-        for path in paths { jobs.append(try await prepare(path, for: target)) }
+        do {
+            for path in paths { jobs.append(try await prepare(path, for: target)) }
+        } catch is DatasetConverter.NeedsServer {
+            showCommand(convertingOneOf: paths, for: target)
+            throw ExitCode(ExitStatus.findings.rawValue)
+        }
         for group in jobs.grouped(by: \.examination.targets) {
             let restore = group[0].restore
             try await explainingErrors(of: restore) { try await restore.requireRoom(for: group.map(\.plan)) }
@@ -88,7 +93,8 @@ struct RestoreRun {
 
     /// Handles Ctrl-C while the backup loads, so that no temporary server is left running.
     private func open(_ path: String, for target: Examination?) async throws -> RestoreSource {
-        let converter = DatasetConverter(server: executable, target: target, access: access)
+        var converter = DatasetConverter(server: executable, target: target, access: access)
+        converter.startsServers = !isDryRun
         let opener = RestoreSourceOpener(selection: selection, converter: converter)
         let work = Task { try await opener.open(path) }
         let interrupt = InterruptHandler { work.cancel() }
@@ -97,6 +103,8 @@ struct RestoreRun {
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         do {
             return try result.get()
+        } catch let need as DatasetConverter.NeedsServer {
+            throw need
         } catch let choice as DatasetChoice {
             throw CommandError(.unreadableInput, text(of: choice, target: target))
         } catch {

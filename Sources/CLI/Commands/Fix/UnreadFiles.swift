@@ -46,12 +46,18 @@ struct UnreadFiles {
         nextStep(after: language.localized("This change is safe only if it is saved at once."), command: command)
     }
 
+    /// The next step if saving is the request itself, which is made for servers without host access.
+    func consenting(by command: (_ option: String) -> String) -> NextStep { consentStep(after: "", command: command) }
+
+    private func consentStep(after lead: String, command: (_ option: String) -> String) -> NextStep {
+        let consent = RepairOptions.Name.rewriteUnreadFiles.rawValue
+        let condition = language.localized("If you accept that, add \(consent):")
+        return NextStep(language.sentences([lead, risk, condition]), command: command(consent))
+    }
+
     private func nextStep(after lead: String, command: (_ option: String) -> String) -> NextStep {
         let consent = RepairOptions.Name.rewriteUnreadFiles.rawValue
-        guard let access = connection.optionForMoreFiles else {
-            let condition = language.localized("If you accept that, add \(consent):")
-            return NextStep(language.sentences([lead, risk, condition]), command: command(consent))
-        }
+        guard let access = connection.optionForMoreFiles else { return consentStep(after: lead, command: command) }
         let choice = language.localized("Add \(access) as below, or \(consent) if you accept that risk:")
         return NextStep(language.sentences([lead, risk, choice]), command: command(access))
     }

@@ -37,6 +37,15 @@ extension Maintenance {
                 indent: 0,
                 width: style.width
             )
+        case .persist(let selection):
+            let names = style.language.names(examination.diagnosis.labels[selection.nodes])
+            return TerminalText.paragraph(
+                hasChanged
+                    ? style.localized("The settings and users of \(names) are saved.")
+                    : style.localized("There is no unsaved change on \(names)."),
+                indent: 0,
+                width: style.width
+            )
         case .release(let selection):
             guard selection.nodes.contains(where: examination.leasedNodes.contains) else {
                 return style.localized("There is no lease on \(style.language.names(selection.names)).\n")

@@ -51,7 +51,7 @@ extension MaintenanceCommand {
         let book = try RuleBook(ruleFlags, language: options.planOut == nil ? flags.languageFlags.language : .english)
         let cluster = try ClusterOptions(targets, flags: self)
         var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        scanner.prepareForPlanning()
+        scanner.prepareForPlanning(applyingWith: apply ? options.confirmation : nil, flags: flags)
         let seeds = scanner.seeds(of: cluster)
         if Self.needsEveryMember { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         prepare(&scanner)

@@ -147,7 +147,7 @@ struct PasswordCommand: RepairCommand {
         }
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var scanner = try await ExaminationRun(cluster, book: book, rules: ruleFlags)
-        scanner.prepareForPlanning()
+        scanner.prepareForPlanning(applyingWith: apply || undo || resume ? confirmation : nil, flags: flags)
         scanner.access.addPasswords(new: new, old: old, of: request.user)
         return scanner
     }

@@ -32,7 +32,7 @@ struct DetailReader {
             }
         case .tlsInfo: details.tlsInfo = InfoText(reply.string ?? "").entries
         case .commandStats: details.commandStats = InfoText(reply.string ?? "", sharing: lines).entries
-        case .aclList: details.users = (reply.array ?? []).compactMap(\.string).compactMap { ACLRules($0) }
+        case .aclList: details.users = ACLRules.users(in: (reply.array ?? []).compactMap(\.string))
         case .peerCredentials:
             guard let user = reply["sentinel-user"]?.string, let password = reply["sentinel-pass"]?.string else {
                 break
@@ -60,7 +60,9 @@ struct DetailReader {
         case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-request") }
         case .largeReplies: details.slowEntries += largeReplies(reply, commandStats: details.commandStats)
         case .latencyLatest: details.latencyEvents = items(reply).compactMap(latencyEvent)
-        case .moduleList: details.modules = items(reply).compactMap(module)
+        case .moduleList:
+            details.modules = items(reply).compactMap(module)
+            details.loadedModules = items(reply).compactMap(loadedModule)
         case .functionList: details.libraries = items(reply).compactMap(library)
         case .busLinks: details.busLinks = items(reply).compactMap(busLink)
         case .clusterSlots: details.advertisedEndpoints += ClusterMapReader(observer: node).slots(reply)
@@ -216,6 +218,15 @@ struct DetailReader {
     private func module(_ reply: RESPValue) -> ModuleFact? {
         guard let name = reply["name"]?.string else { return nil }
         return ModuleFact(node: node, name: name, version: reply["ver"]?.integer.map { Int($0) })
+    }
+
+    /// Nil for a module that comes with the server, and needs no `loadmodule`.
+    private func loadedModule(_ reply: RESPValue) -> DetailFacts.LoadedModule? {
+        let path = reply["path"]?.string
+        guard let name = reply["name"]?.string, !["lua", "vectorset"].contains(name) || path?.contains("/") == true
+        else { return nil }
+        let arguments = reply["args"]?.array?.compactMap(\.string) ?? []
+        return DetailFacts.LoadedModule(name: name, path: path, arguments: Secret(arguments.joined(separator: " ")))
     }
 
     private func library(_ reply: RESPValue) -> DetailFacts.Library? {

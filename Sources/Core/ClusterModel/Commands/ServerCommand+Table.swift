@@ -1,6 +1,6 @@
 // Made by scripts/generate-command-table in 2027-01 from what these servers answer to COMMAND and COMMAND DOCS:
-// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Redis 8.10.5, Valkey
-// 8.1.8, Valkey 9.1.0, Valkey 9.1.2, Valkey 9.2.2.
+// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Redis 8.10.5, Redis
+// 8.12.2, Valkey 8.1.8, Valkey 9.1.0, Valkey 9.1.2, Valkey 9.2.2.
 
 extension ServerCommand {
     /// Arity, access, first key, the version that introduced the command, and the name.
@@ -16,15 +16,17 @@ extension ServerCommand {
         2 - - 8.10 BACKUP ABORT; 2 - - 8.10 BACKUP CLEANUP; 2 - - 8.10 BACKUP HELP; 2 - - 8.10 BACKUP LIST
         2 - - 8.10 BACKUP SEAL; 2 - - 8.10 BACKUP START; 2 - - 8.10 BACKUP STATUS; 1 - - 1.0 BGREWRITEAOF
         -1 - - 1.0 BGSAVE; -2 r 1 2.6 BITCOUNT; -2 w 1 3.2 BITFIELD; -2 r 1 6.0 BITFIELD_RO; -4 w 2 2.6 BITOP
-        -3 r 1 2.8 BITPOS; 6 w 1 6.2 BLMOVE; -6 w 1 8.10 BLMOVEM; -5 w c2 7.0 BLMPOP; -3 w 1 2.0 BLPOP
-        -3 w 1 2.0 BRPOP; 4 w 1 2.2 BRPOPLPUSH; -5 w c2 7.0 BZMPOP; -3 w 1 5.0 BZPOPMAX; -3 w 1 5.0 BZPOPMIN
-        -2 - - 2.4 CLIENT; 3 - - 6.0 CLIENT CACHING; -3 - - 8.0 CLIENT CAPA; 2 - - 2.6 CLIENT GETNAME
-        2 - - 6.0 CLIENT GETREDIR; 2 - - 5.0 CLIENT HELP; 2 - - 5.0 CLIENT ID; 3 - - 8.1 CLIENT IMPORT-SOURCE
-        2 - - 6.2 CLIENT INFO; -3 - - 2.4 CLIENT KILL; -2 - - 2.4 CLIENT LIST; 3 - - 7.0 CLIENT NO-EVICT
-        3 - - 7.2 CLIENT NO-TOUCH; -3 - - 2.9 CLIENT PAUSE; 3 - - 3.2 CLIENT REPLY; 4 - - 7.2 CLIENT SETINFO
-        3 - - 2.6 CLIENT SETNAME; -3 - - 6.0 CLIENT TRACKING; 2 - - 6.2 CLIENT TRACKINGINFO; -3 - - 5.0 CLIENT UNBLOCK
-        2 - - 6.2 CLIENT UNPAUSE; -2 - - 3.0 CLUSTER; -3 - - 3.0 CLUSTER ADDSLOTS; -4 - - 7.0 CLUSTER ADDSLOTSRANGE
-        2 - - 3.0 CLUSTER BUMPEPOCH; 2 - - 9.0 CLUSTER CANCELSLOTMIGRATIONS; 3 - - 3.0 CLUSTER COUNT-FAILURE-REPORTS
+        -3 r 1 2.8 BITPOS; -4 r 1 8.12 BITRANGEINTARRAY; -2 - - 8.12 BLESS; 4 w 2 8.12 BLESS CLEAR
+        3 - 2 8.12 BLESS GET; -4 - - 8.12 BLESS SCAN; 4 w 2 8.12 BLESS SET; 6 w 1 6.2 BLMOVE; -6 w 1 8.10 BLMOVEM
+        -5 w c2 7.0 BLMPOP; -3 w 1 2.0 BLPOP; -3 w 1 2.0 BRPOP; 4 w 1 2.2 BRPOPLPUSH; -5 w 1 8.12 BZMOVE
+        -5 w c2 7.0 BZMPOP; -3 w 1 5.0 BZPOPMAX; -3 w 1 5.0 BZPOPMIN; -2 - - 2.4 CLIENT; 3 - - 6.0 CLIENT CACHING
+        -3 - - 8.0 CLIENT CAPA; 2 - - 2.6 CLIENT GETNAME; 2 - - 6.0 CLIENT GETREDIR; 2 - - 5.0 CLIENT HELP
+        2 - - 5.0 CLIENT ID; 3 - - 8.1 CLIENT IMPORT-SOURCE; 2 - - 6.2 CLIENT INFO; -3 - - 2.4 CLIENT KILL
+        -2 - - 2.4 CLIENT LIST; 3 - - 7.0 CLIENT NO-EVICT; 3 - - 7.2 CLIENT NO-TOUCH; -3 - - 2.9 CLIENT PAUSE
+        3 - - 3.2 CLIENT REPLY; 4 - - 7.2 CLIENT SETINFO; 3 - - 2.6 CLIENT SETNAME; -3 - - 6.0 CLIENT TRACKING
+        2 - - 6.2 CLIENT TRACKINGINFO; -3 - - 5.0 CLIENT UNBLOCK; 2 - - 6.2 CLIENT UNPAUSE; -2 - - 3.0 CLUSTER
+        -3 - - 3.0 CLUSTER ADDSLOTS; -4 - - 7.0 CLUSTER ADDSLOTSRANGE; 2 - - 3.0 CLUSTER BUMPEPOCH
+        2 - - 9.0 CLUSTER CANCELSLOTMIGRATIONS; 3 - - 3.0 CLUSTER COUNT-FAILURE-REPORTS
         3 - - 3.0 CLUSTER COUNTKEYSINSLOT; -3 - - 3.0 CLUSTER DELSLOTS; -4 - - 7.0 CLUSTER DELSLOTSRANGE
         -2 - - 3.0 CLUSTER FAILOVER; -3 w - 9.0 CLUSTER FLUSHSLOT; 2 - - 3.0 CLUSTER FLUSHSLOTS
         3 - - 3.0 CLUSTER FORGET; 4 - - 3.0 CLUSTER GETKEYSINSLOT; 2 - - 9.0 CLUSTER GETSLOTMIGRATIONS
@@ -80,19 +82,21 @@ extension ServerCommand {
         -2 - - 7.0 PUBSUB SHARDNUMSUB; -1 - - 2.0 PUNSUBSCRIBE; -1 - - 1.0 QUIT; 1 r - 1.0 RANDOMKEY
         1 - - 3.0 READONLY; 1 - - 3.0 READWRITE; 3 w 1 1.0 RENAME; 3 w 1 1.0 RENAMENX; -1 - - 3.0 REPLCONF
         3 - - 5.0 REPLICAOF; 1 - - 6.2 RESET; -4 w 1 2.6 RESTORE; -4 w 1 3.0 RESTORE-ASKING; 1 - - 2.8 ROLE
-        -2 w 1 1.0 RPOP; 3 w 1 1.2 RPOPLPUSH; -3 w 1 1.0 RPUSH; -3 w 1 2.2 RPUSHX; -3 w 1 1.0 SADD; 1 - - 1.0 SAVE
-        -2 r - 2.8 SCAN; 2 r 1 1.0 SCARD; -2 - - 2.6 SCRIPT; -3 - - 3.2 SCRIPT DEBUG; -3 - - 2.6 SCRIPT EXISTS
-        -2 - - 2.6 SCRIPT FLUSH; 2 - - 5.0 SCRIPT HELP; 2 - - 2.6 SCRIPT KILL; 3 - - 2.6 SCRIPT LOAD
-        3 - - 8.0 SCRIPT SHOW; -2 r 1 1.0 SDIFF; -3 r c1 8.10 SDIFFCARD; -3 w 1 1.0 SDIFFSTORE; 2 - - 1.0 SELECT
-        -2 - - 2.8 SENTINEL; 3 - - 3.0 SENTINEL CKQUORUM; -4 - - 6.2 SENTINEL CONFIG; 3 - - 2.8 SENTINEL MASTER
-        2 - - 2.8 SENTINEL MASTERS; 6 - - 2.8 SENTINEL MONITOR; 3 - - 2.8 SENTINEL REMOVE; 3 - - 2.8 SENTINEL RESET
-        3 - - 2.8 SENTINEL SENTINELS; -5 - - 2.8 SENTINEL SET; 3 - - 2.8 SENTINEL SLAVES; -3 w 1 1.0 SET
-        4 w 1 2.2 SETBIT; 4 w 1 2.0 SETEX; 3 w 1 1.0 SETNX; 4 w 1 2.2 SETRANGE; -1 - - 1.0 SHUTDOWN; -2 r 1 1.0 SINTER
-        -3 r c1 7.0 SINTERCARD; -3 w 1 1.0 SINTERSTORE; -3 r 1 1.0 SISMEMBER; 3 - - 1.0 SLAVEOF; -2 - - 2.2 SLOWLOG
-        -2 - - 2.2 SLOWLOG GET; 2 - - 6.2 SLOWLOG HELP; 2 - - 2.2 SLOWLOG LEN; 2 - - 2.2 SLOWLOG RESET
-        2 r 1 1.0 SMEMBERS; -3 r 1 6.2 SMISMEMBER; 4 w 1 1.0 SMOVE; -2 w 1 1.0 SORT; -2 r 1 7.0 SORT_RO
-        -2 w 1 1.0 SPOP; 3 - - 7.0 SPUBLISH; -2 r 1 1.0 SRANDMEMBER; -3 w 1 1.0 SREM; -3 r 1 2.8 SSCAN
-        -2 - - 7.0 SSUBSCRIBE; -2 r - 6.0 STRALGO; 2 r 1 2.2 STRLEN; -2 - - 2.0 SUBSCRIBE; 4 r 1 1.0 SUBSTR
+        -2 w 1 1.0 RPOP; 3 w 1 1.2 RPOPLPUSH; -3 w 1 1.0 RPUSH; -3 w 1 2.2 RPUSHX; -3 w 1 1.0 SADD; -5 w 1 8.12 SADDEX
+        1 - - 1.0 SAVE; -2 r - 2.8 SCAN; 2 r 1 1.0 SCARD; -2 - - 2.6 SCRIPT; -3 - - 3.2 SCRIPT DEBUG
+        -3 - - 2.6 SCRIPT EXISTS; -2 - - 2.6 SCRIPT FLUSH; 2 - - 5.0 SCRIPT HELP; 2 - - 2.6 SCRIPT KILL
+        3 - - 2.6 SCRIPT LOAD; 3 - - 8.0 SCRIPT SHOW; -2 r 1 1.0 SDIFF; -3 r c1 8.10 SDIFFCARD; -3 w 1 1.0 SDIFFSTORE
+        2 - - 1.0 SELECT; -2 - - 2.8 SENTINEL; 3 - - 3.0 SENTINEL CKQUORUM; -4 - - 6.2 SENTINEL CONFIG
+        3 - - 2.8 SENTINEL MASTER; 2 - - 2.8 SENTINEL MASTERS; 6 - - 2.8 SENTINEL MONITOR; 3 - - 2.8 SENTINEL REMOVE
+        3 - - 2.8 SENTINEL RESET; 3 - - 2.8 SENTINEL SENTINELS; -5 - - 2.8 SENTINEL SET; 3 - - 2.8 SENTINEL SLAVES
+        -3 w 1 1.0 SET; 4 w 1 2.2 SETBIT; 4 w 1 2.0 SETEX; 3 w 1 1.0 SETNX; 4 w 1 2.2 SETRANGE; -6 w 1 8.12 SEXPIRE
+        -6 w 1 8.12 SEXPIREAT; -5 r 1 8.12 SEXPIRETIME; -1 - - 1.0 SHUTDOWN; -2 r 1 1.0 SINTER; -3 r c1 7.0 SINTERCARD
+        -3 w 1 1.0 SINTERSTORE; -3 r 1 1.0 SISMEMBER; 3 - - 1.0 SLAVEOF; -2 - - 2.2 SLOWLOG; -2 - - 2.2 SLOWLOG GET
+        2 - - 6.2 SLOWLOG HELP; 2 - - 2.2 SLOWLOG LEN; 2 - - 2.2 SLOWLOG RESET; 2 r 1 1.0 SMEMBERS
+        -3 r 1 6.2 SMISMEMBER; 4 w 1 1.0 SMOVE; -2 w 1 1.0 SORT; -2 r 1 7.0 SORT_RO; -5 w 1 8.12 SPERSIST
+        -6 w 1 8.12 SPEXPIRE; -6 w 1 8.12 SPEXPIREAT; -5 r 1 8.12 SPEXPIRETIME; -2 w 1 1.0 SPOP; -5 r 1 8.12 SPTTL
+        3 - - 7.0 SPUBLISH; -2 r 1 1.0 SRANDMEMBER; -3 w 1 1.0 SREM; -3 r 1 2.8 SSCAN; -2 - - 7.0 SSUBSCRIBE
+        -2 r - 6.0 STRALGO; 2 r 1 2.2 STRLEN; -5 r 1 8.12 STTL; -2 - - 2.0 SUBSCRIBE; 4 r 1 1.0 SUBSTR
         -2 r 1 1.0 SUNION; -3 r c1 8.10 SUNIONCARD; -3 w 1 1.0 SUNIONSTORE; -1 - - 7.0 SUNSUBSCRIBE; 3 w - 4.0 SWAPDB
         1 - - 1.0 SYNC; 1 - - 2.6 TIME; -2 r 1 3.2 TOUCH; -5 w - 8.4 TRIMSLOTS; 2 r 1 1.0 TTL; 2 r 1 1.0 TYPE
         -2 w 1 4.0 UNLINK; -1 - - 2.0 UNSUBSCRIBE; 1 - - 2.2 UNWATCH; -1 w 1 8.0 VADD; -1 r 1 8.0 VCARD
@@ -107,11 +111,12 @@ extension ServerCommand {
         -4 r 1 5.0 XRANGE; -4 r s 5.0 XREAD; -7 w s 5.0 XREADGROUP; -4 r 1 5.0 XREVRANGE; -3 w 1 5.0 XSETID
         -4 w 1 5.0 XTRIM; -4 w 1 1.2 ZADD; 2 r 1 1.2 ZCARD; 4 r 1 2.0 ZCOUNT; -3 r c1 6.2 ZDIFF; -4 w 1 6.2 ZDIFFSTORE
         4 w 1 1.2 ZINCRBY; -3 r c1 6.2 ZINTER; -3 r c1 7.0 ZINTERCARD; -4 w 1 2.0 ZINTERSTORE; 4 r 1 2.8 ZLEXCOUNT
-        -4 w c1 7.0 ZMPOP; -3 r 1 6.2 ZMSCORE; -2 w 1 5.0 ZPOPMAX; -2 w 1 5.0 ZPOPMIN; -2 r 1 6.2 ZRANDMEMBER
-        -4 r 1 1.2 ZRANGE; -4 r 1 2.8 ZRANGEBYLEX; -4 r 1 1.0 ZRANGEBYSCORE; -5 w 1 6.2 ZRANGESTORE; -3 r 1 2.0 ZRANK
-        -3 w 1 1.2 ZREM; 4 w 1 2.8 ZREMRANGEBYLEX; 4 w 1 2.0 ZREMRANGEBYRANK; 4 w 1 1.2 ZREMRANGEBYSCORE
-        -4 r 1 1.2 ZREVRANGE; -4 r 1 2.8 ZREVRANGEBYLEX; -4 r 1 2.2 ZREVRANGEBYSCORE; -3 r 1 2.0 ZREVRANK
-        -3 r 1 2.8 ZSCAN; 3 r 1 1.2 ZSCORE; -3 r c1 6.2 ZUNION; -4 w 1 2.0 ZUNIONSTORE
+        -4 w 1 8.12 ZMOVE; -6 w 1 8.12 ZMOVEMEMBER; -4 w c1 7.0 ZMPOP; -3 r 1 6.2 ZMSCORE; -2 w 1 5.0 ZPOPMAX
+        -2 w 1 5.0 ZPOPMIN; -2 r 1 6.2 ZRANDMEMBER; -4 r 1 1.2 ZRANGE; -4 r 1 2.8 ZRANGEBYLEX
+        -4 r 1 1.0 ZRANGEBYSCORE; -5 w 1 6.2 ZRANGESTORE; -3 r 1 2.0 ZRANK; -3 w 1 1.2 ZREM; 4 w 1 2.8 ZREMRANGEBYLEX
+        4 w 1 2.0 ZREMRANGEBYRANK; 4 w 1 1.2 ZREMRANGEBYSCORE; -4 r 1 1.2 ZREVRANGE; -4 r 1 2.8 ZREVRANGEBYLEX
+        -4 r 1 2.2 ZREVRANGEBYSCORE; -3 r 1 2.0 ZREVRANK; -3 r 1 2.8 ZSCAN; 3 r 1 1.2 ZSCORE; -3 r c1 6.2 ZUNION
+        -4 w 1 2.0 ZUNIONSTORE
         """
 
     /// The commands in each ACL category.
@@ -135,10 +140,10 @@ extension ServerCommand {
         arring arscan arseek arset
         """,
         "@bitmap": """
-        bitcount bitfield bitfield_ro bitop bitpos getbit setbit
+        bitcount bitfield bitfield_ro bitop bitpos bitrangeintarray getbit setbit
         """,
         "@blocking": """
-        blmove blmovem blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin wait waitaof xread xreadgroup
+        blmove blmovem blmpop blpop brpop brpoplpush bzmove bzmpop bzpopmax bzpopmin wait waitaof xread xreadgroup
         """,
         "@connection": """
         asking auth client|caching client|capa client|getname client|getredir client|help client|id
@@ -150,29 +155,30 @@ extension ServerCommand {
         "@dangerous": """
         acl|delrole acl|deluser acl|digest acl|dryrun acl|getrole acl|getuser acl|list acl|load acl|log acl|roles
         acl|save acl|setrole acl|setuser acl|users backup|abort backup|cleanup backup|list backup|seal backup|start
-        backup|status bgrewriteaof bgsave client|kill client|list client|no-evict client|pause client|unblock
-        client|unpause cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|cancelslotmigrations
-        cluster|count-failure-reports cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslot
-        cluster|flushslots cluster|forget cluster|getslotmigrations cluster|meet cluster|migrateslots
-        cluster|migration cluster|replicas cluster|replicate cluster|reset cluster|saveconfig cluster|set-config-epoch
-        cluster|setslot cluster|slaves cluster|syncslots commandlog|get commandlog|len commandlog|reset config|get
-        config|info config|resetstat config|rewrite config|set debug failover flushall flushdb hotkeys|get
-        hotkeys|reset hotkeys|start hotkeys|stop info keys lastsave latency|doctor latency|graph latency|histogram
-        latency|history latency|latest latency|reset migrate module|list module|load module|loadex module|unload
-        monitor pfdebug pfselftest psync replconf replicaof restore restore-asking role save shutdown slaveof
-        slowlog|get slowlog|len slowlog|reset sort sort_ro swapdb sync trimslots
+        backup|status bgrewriteaof bgsave bless|clear bless|set client|kill client|list client|no-evict client|pause
+        client|unblock client|unpause cluster|addslots cluster|addslotsrange cluster|bumpepoch
+        cluster|cancelslotmigrations cluster|count-failure-reports cluster|delslots cluster|delslotsrange
+        cluster|failover cluster|flushslot cluster|flushslots cluster|forget cluster|getslotmigrations cluster|meet
+        cluster|migrateslots cluster|migration cluster|replicas cluster|replicate cluster|reset cluster|saveconfig
+        cluster|set-config-epoch cluster|setslot cluster|slaves cluster|syncslots commandlog|get commandlog|len
+        commandlog|reset config|get config|info config|resetstat config|rewrite config|set debug failover flushall
+        flushdb hotkeys|get hotkeys|reset hotkeys|start hotkeys|stop info keys lastsave latency|doctor latency|graph
+        latency|histogram latency|history latency|latest latency|reset migrate module|list module|load module|loadex
+        module|unload monitor pfdebug pfselftest psync replconf replicaof restore restore-asking role save shutdown
+        slaveof slowlog|get slowlog|len slowlog|reset sort sort_ro swapdb sync trimslots
         """,
         "@fast": """
-        append arcount ardel arget arinsert arlen armget armset arnext arseek arset asking auth bitfield_ro bzpopmax
-        bzpopmin dbsize decr decrby delex delifeq digest discard echo exists expire expireat expiretime get getbit
-        getdel getex getset hdel hello hexists hexpire hexpireat hexpiretime hget hgetdel hgetex hincrby hincrbyfloat
-        hlen hmget hmset hpersist hpexpire hpexpireat hpexpiretime hpttl hset hsetex hsetnx hstrlen httl incr incrby
-        incrbyfloat increx lastsave llen lolwut lpop lpush lpushx mget move multi persist pexpire pexpireat
-        pexpiretime pfadd phget phmget phmset phpathexists phset ping pttl publish quit readonly readwrite renamenx
-        reset role rpop rpush rpushx sadd scard select setnx sismember smismember smove spop spublish srem strlen
-        swapdb time touch ttl type unlink unwatch watch xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex
-        xidmprecord xlen xnack xsetid zadd zcard zcount zincrby zlexcount zmscore zpopmax zpopmin zrank zrem zrevrank
-        zscore
+        append arcount ardel arget arinsert arlen armget armset arnext arseek arset asking auth bitfield_ro
+        bless|clear bless|get bless|set bzpopmax bzpopmin dbsize decr decrby delex delifeq digest discard echo exists
+        expire expireat expiretime get getbit getdel getex getset hdel hello hexists hexpire hexpireat hexpiretime
+        hget hgetdel hgetex hincrby hincrbyfloat hlen hmget hmset hpersist hpexpire hpexpireat hpexpiretime hpttl hset
+        hsetex hsetnx hstrlen httl incr incrby incrbyfloat increx lastsave llen lolwut lpop lpush lpushx mget move
+        multi persist pexpire pexpireat pexpiretime pfadd phget phmget phmset phpathexists phset ping pttl publish
+        quit readonly readwrite renamenx reset role rpop rpush rpushx sadd saddex scard select setnx sexpire sexpireat
+        sexpiretime sismember smismember smove spersist spexpire spexpireat spexpiretime spop spttl spublish srem
+        strlen sttl swapdb time touch ttl type unlink unwatch watch xack xackdel xadd xautoclaim xcfgset xclaim xdel
+        xdelex xidmprecord xlen xnack xsetid zadd zcard zcount zincrby zlexcount zmscore zpopmax zpopmin zrank zrem
+        zrevrank zscore
         """,
         "@geo": """
         geoadd geodist geohash geopos georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch
@@ -187,9 +193,10 @@ extension ServerCommand {
         pfadd pfcount pfdebug pfmerge pfselftest
         """,
         "@keyspace": """
-        clusterscan cluster|flushslot copy dbsize del dump exists expire expireat expiretime flushall flushdb keys
-        migrate move object|encoding object|freq object|help object|idletime object|refcount persist pexpire pexpireat
-        pexpiretime pttl randomkey rename renamenx restore restore-asking scan swapdb touch trimslots ttl type unlink
+        bless|get bless|scan clusterscan cluster|flushslot copy dbsize del dump exists expire expireat expiretime
+        flushall flushdb keys migrate move object|encoding object|freq object|help object|idletime object|refcount
+        persist pexpire pexpireat pexpiretime pttl randomkey rename renamenx restore restore-asking scan swapdb touch
+        trimslots ttl type unlink
         """,
         "@list": """
         blmove blmovem blmpop blpop brpop brpoplpush lindex linsert llen lmove lmovem lmpop lpop lpos lpush lpushx
@@ -204,15 +211,15 @@ extension ServerCommand {
         """,
         "@read": """
         arcount arget argetrange argrep arinfo arlastitems arlen armget arnext arop arscan bitcount bitfield_ro bitpos
-        clusterscan dbsize digest dump exists expiretime geodist geohash geopos georadius_ro georadiusbymember_ro
-        geosearch get getbit getrange hexists hexpiretime hget hgetall hkeys hlen hmget host: hpexpiretime hpttl
-        hrandfield hscan hstrlen httl hvals keys lcs lindex llen lolwut lpos lrange memory|usage mget object|encoding
-        object|freq object|idletime object|refcount pexpiretime pfcount phget phgetall phmget phpathcount phpathexists
-        phpathscan phprefixes phscan post pttl randomkey scan scard sdiff sdiffcard sinter sintercard sismember
-        smembers smismember sort_ro srandmember sscan stralgo strlen substr sunion sunioncard touch ttl type
-        xinfo|consumers xinfo|groups xinfo|stream xlen xpending xrange xread xrevrange zcard zcount zdiff zinter
-        zintercard zlexcount zmscore zrandmember zrange zrangebylex zrangebyscore zrank zrevrange zrevrangebylex
-        zrevrangebyscore zrevrank zscan zscore zunion
+        bitrangeintarray clusterscan dbsize digest dump exists expiretime geodist geohash geopos georadius_ro
+        georadiusbymember_ro geosearch get getbit getrange hexists hexpiretime hget hgetall hkeys hlen hmget host:
+        hpexpiretime hpttl hrandfield hscan hstrlen httl hvals keys lcs lindex llen lolwut lpos lrange memory|usage
+        mget object|encoding object|freq object|idletime object|refcount pexpiretime pfcount phget phgetall phmget
+        phpathcount phpathexists phpathscan phprefixes phscan post pttl randomkey scan scard sdiff sdiffcard
+        sexpiretime sinter sintercard sismember smembers smismember sort_ro spexpiretime spttl srandmember sscan
+        stralgo strlen sttl substr sunion sunioncard touch ttl type xinfo|consumers xinfo|groups xinfo|stream xlen
+        xpending xrange xread xrevrange zcard zcount zdiff zinter zintercard zlexcount zmscore zrandmember zrange
+        zrangebylex zrangebyscore zrank zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan zscore zunion
         """,
         "@scripting": """
         eval eval_ro evalsha evalsha_ro fcall fcall_ro function|delete function|dump function|flush function|help
@@ -220,54 +227,56 @@ extension ServerCommand {
         script|flush script|help script|kill script|load script|show
         """,
         "@set": """
-        sadd scard sdiff sdiffcard sdiffstore sinter sintercard sinterstore sismember smembers smismember smove sort
-        sort_ro spop srandmember srem sscan sunion sunioncard sunionstore
+        sadd saddex scard sdiff sdiffcard sdiffstore sexpire sexpireat sexpiretime sinter sintercard sinterstore
+        sismember smembers smismember smove sort sort_ro spersist spexpire spexpireat spexpiretime spop spttl
+        srandmember srem sscan sttl sunion sunioncard sunionstore
         """,
         "@slow": """
         acl acl|cat acl|delrole acl|deluser acl|digest acl|dryrun acl|genpass acl|getrole acl|getuser acl|help
         acl|list acl|load acl|log acl|roles acl|save acl|setrole acl|setuser acl|users acl|whoami ardelrange
         argetrange argrep arinfo arlastitems arop arring arscan backup backup|abort backup|cleanup backup|help
-        backup|list backup|seal backup|start backup|status bgrewriteaof bgsave bitcount bitfield bitop bitpos blmove
-        blmovem blmpop blpop brpop brpoplpush bzmpop client client|caching client|capa client|getname client|getredir
-        client|help client|id client|import-source client|info client|kill client|list client|no-evict client|no-touch
-        client|pause client|reply client|setinfo client|setname client|tracking client|trackinginfo client|unblock
-        client|unpause cluster clusterscan cluster|addslots cluster|addslotsrange cluster|bumpepoch
-        cluster|cancelslotmigrations cluster|count-failure-reports cluster|countkeysinslot cluster|delslots
-        cluster|delslotsrange cluster|failover cluster|flushslot cluster|flushslots cluster|forget
-        cluster|getkeysinslot cluster|getslotmigrations cluster|help cluster|info cluster|keyslot cluster|links
-        cluster|meet cluster|migrateslots cluster|migration cluster|myid cluster|myshardid cluster|nodes
-        cluster|replicas cluster|replicate cluster|reset cluster|saveconfig cluster|set-config-epoch cluster|setslot
-        cluster|shards cluster|slaves cluster|slot-stats cluster|slots cluster|syncslots command commandlog
-        commandlog|get commandlog|help commandlog|len commandlog|reset command|count command|docs command|getkeys
-        command|getkeysandflags command|help command|info command|list config config|get config|help config|info
-        config|resetstat config|rewrite config|set copy debug del dump eval eval_ro evalsha evalsha_ro exec failover
-        fcall fcall_ro flushall flushdb function function|delete function|dump function|flush function|help
-        function|kill function|list function|load function|restore function|stats geoadd geodist geohash geopos
-        georadius georadius_ro georadiusbymember georadiusbymember_ro geosearch geosearchstore getrange hgetall
-        himport himport|discard himport|discardall himport|prepare himport|set hkeys host: hotkeys hotkeys|get
-        hotkeys|help hotkeys|reset hotkeys|start hotkeys|stop hrandfield hscan hvals info keys latency latency|doctor
-        latency|graph latency|help latency|histogram latency|history latency|latest latency|reset lcs lindex linsert
-        lmove lmovem lmpop lpos lrange lrem lset ltrim memory memory|doctor memory|help memory|malloc-stats
-        memory|purge memory|stats memory|usage migrate module module|help module|list module|load module|loadex
-        module|unload monitor mset msetex msetnx object object|encoding object|freq object|help object|idletime
-        object|refcount pfcount pfdebug pfmerge pfselftest phdel phgetall phpathcount phpathdel phpathscan phprefixes
-        phscan post psetex psubscribe psync pubsub pubsub|channels pubsub|help pubsub|numpat pubsub|numsub
-        pubsub|shardchannels pubsub|shardnumsub punsubscribe randomkey rename replconf replicaof restore
-        restore-asking rpoplpush save scan script script|debug script|exists script|flush script|help script|kill
-        script|load script|show sdiff sdiffcard sdiffstore set setbit setex setrange shutdown sinter sintercard
-        sinterstore slaveof slowlog slowlog|get slowlog|help slowlog|len slowlog|reset smembers sort sort_ro
-        srandmember sscan ssubscribe stralgo subscribe substr sunion sunioncard sunionstore sunsubscribe sync
-        trimslots unsubscribe wait waitaof xgroup xgroup|create xgroup|createconsumer xgroup|delconsumer
-        xgroup|destroy xgroup|help xgroup|setid xinfo xinfo|consumers xinfo|groups xinfo|help xinfo|stream xpending
-        xrange xread xreadgroup xrevrange xtrim zdiff zdiffstore zinter zintercard zinterstore zmpop zrandmember
-        zrange zrangebylex zrangebyscore zrangestore zremrangebylex zremrangebyrank zremrangebyscore zrevrange
-        zrevrangebylex zrevrangebyscore zscan zunion zunionstore
+        backup|list backup|seal backup|start backup|status bgrewriteaof bgsave bitcount bitfield bitop bitpos
+        bitrangeintarray bless bless|scan blmove blmovem blmpop blpop brpop brpoplpush bzmove bzmpop client
+        client|caching client|capa client|getname client|getredir client|help client|id client|import-source
+        client|info client|kill client|list client|no-evict client|no-touch client|pause client|reply client|setinfo
+        client|setname client|tracking client|trackinginfo client|unblock client|unpause cluster clusterscan
+        cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|cancelslotmigrations
+        cluster|count-failure-reports cluster|countkeysinslot cluster|delslots cluster|delslotsrange cluster|failover
+        cluster|flushslot cluster|flushslots cluster|forget cluster|getkeysinslot cluster|getslotmigrations
+        cluster|help cluster|info cluster|keyslot cluster|links cluster|meet cluster|migrateslots cluster|migration
+        cluster|myid cluster|myshardid cluster|nodes cluster|replicas cluster|replicate cluster|reset
+        cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|shards cluster|slaves cluster|slot-stats
+        cluster|slots cluster|syncslots command commandlog commandlog|get commandlog|help commandlog|len
+        commandlog|reset command|count command|docs command|getkeys command|getkeysandflags command|help command|info
+        command|list config config|get config|help config|info config|resetstat config|rewrite config|set copy debug
+        del dump eval eval_ro evalsha evalsha_ro exec failover fcall fcall_ro flushall flushdb function
+        function|delete function|dump function|flush function|help function|kill function|list function|load
+        function|restore function|stats geoadd geodist geohash geopos georadius georadius_ro georadiusbymember
+        georadiusbymember_ro geosearch geosearchstore getrange hgetall himport himport|discard himport|discardall
+        himport|prepare himport|set hkeys host: hotkeys hotkeys|get hotkeys|help hotkeys|reset hotkeys|start
+        hotkeys|stop hrandfield hscan hvals info keys latency latency|doctor latency|graph latency|help
+        latency|histogram latency|history latency|latest latency|reset lcs lindex linsert lmove lmovem lmpop lpos
+        lrange lrem lset ltrim memory memory|doctor memory|help memory|malloc-stats memory|purge memory|stats
+        memory|usage migrate module module|help module|list module|load module|loadex module|unload monitor mset
+        msetex msetnx object object|encoding object|freq object|help object|idletime object|refcount pfcount pfdebug
+        pfmerge pfselftest phdel phgetall phpathcount phpathdel phpathscan phprefixes phscan post psetex psubscribe
+        psync pubsub pubsub|channels pubsub|help pubsub|numpat pubsub|numsub pubsub|shardchannels pubsub|shardnumsub
+        punsubscribe randomkey rename replconf replicaof restore restore-asking rpoplpush save scan script
+        script|debug script|exists script|flush script|help script|kill script|load script|show sdiff sdiffcard
+        sdiffstore set setbit setex setrange shutdown sinter sintercard sinterstore slaveof slowlog slowlog|get
+        slowlog|help slowlog|len slowlog|reset smembers sort sort_ro srandmember sscan ssubscribe stralgo subscribe
+        substr sunion sunioncard sunionstore sunsubscribe sync trimslots unsubscribe wait waitaof xgroup xgroup|create
+        xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|help xgroup|setid xinfo xinfo|consumers
+        xinfo|groups xinfo|help xinfo|stream xpending xrange xread xreadgroup xrevrange xtrim zdiff zdiffstore zinter
+        zintercard zinterstore zmove zmovemember zmpop zrandmember zrange zrangebylex zrangebyscore zrangestore
+        zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zscan zunion
+        zunionstore
         """,
         "@sortedset": """
-        bzmpop bzpopmax bzpopmin sort sort_ro zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard zinterstore
-        zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore zrank zrem
-        zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex zrevrangebyscore zrevrank zscan
-        zscore zunion zunionstore
+        bzmove bzmpop bzpopmax bzpopmin sort sort_ro zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard
+        zinterstore zlexcount zmove zmovemember zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex
+        zrangebyscore zrangestore zrank zrem zremrangebylex zremrangebyrank zremrangebyscore zrevrange zrevrangebylex
+        zrevrangebyscore zrevrank zscan zscore zunion zunionstore
         """,
         "@stream": """
         xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup|create xgroup|createconsumer xgroup|delconsumer
@@ -282,18 +291,19 @@ extension ServerCommand {
         discard exec multi unwatch watch
         """,
         "@write": """
-        append ardel ardelrange arinsert armset arring arseek arset bitfield bitop blmove blmovem blmpop blpop brpop
-        brpoplpush bzmpop bzpopmax bzpopmin cluster|flushslot copy decr decrby del delex delifeq expire expireat
-        flushall flushdb function|delete function|flush function|load function|restore geoadd georadius
-        georadiusbymember geosearchstore getdel getex getset hdel hexpire hexpireat hgetdel hgetex himport|set hincrby
-        hincrbyfloat hmset hpersist hpexpire hpexpireat hset hsetex hsetnx incr incrby incrbyfloat increx linsert
-        lmove lmovem lmpop lpop lpush lpushx lrem lset ltrim migrate move mset msetex msetnx persist pexpire pexpireat
-        pfadd pfdebug pfmerge phdel phmset phpathdel phset psetex rename renamenx restore restore-asking rpop
-        rpoplpush rpush rpushx sadd sdiffstore set setbit setex setnx setrange sinterstore smove sort spop srem
-        sunionstore swapdb trimslots unlink xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup|create
-        xgroup|createconsumer xgroup|delconsumer xgroup|destroy xgroup|setid xidmprecord xnack xreadgroup xsetid xtrim
-        zadd zdiffstore zincrby zinterstore zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank
-        zremrangebyscore zunionstore
+        append ardel ardelrange arinsert armset arring arseek arset bitfield bitop bless|clear bless|set blmove
+        blmovem blmpop blpop brpop brpoplpush bzmove bzmpop bzpopmax bzpopmin cluster|flushslot copy decr decrby del
+        delex delifeq expire expireat flushall flushdb function|delete function|flush function|load function|restore
+        geoadd georadius georadiusbymember geosearchstore getdel getex getset hdel hexpire hexpireat hgetdel hgetex
+        himport|set hincrby hincrbyfloat hmset hpersist hpexpire hpexpireat hset hsetex hsetnx incr incrby incrbyfloat
+        increx linsert lmove lmovem lmpop lpop lpush lpushx lrem lset ltrim migrate move mset msetex msetnx persist
+        pexpire pexpireat pfadd pfdebug pfmerge phdel phmset phpathdel phset psetex rename renamenx restore
+        restore-asking rpop rpoplpush rpush rpushx sadd saddex sdiffstore set setbit setex setnx setrange sexpire
+        sexpireat sinterstore smove sort spersist spexpire spexpireat spop srem sunionstore swapdb trimslots unlink
+        xack xackdel xadd xautoclaim xcfgset xclaim xdel xdelex xgroup|create xgroup|createconsumer xgroup|delconsumer
+        xgroup|destroy xgroup|setid xidmprecord xnack xreadgroup xsetid xtrim zadd zdiffstore zincrby zinterstore
+        zmove zmovemember zmpop zpopmax zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore
+        zunionstore
         """,
     ]
 }

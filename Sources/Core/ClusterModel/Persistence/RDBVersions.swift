@@ -13,7 +13,7 @@ extension ServerVersion {
     }
 
     /// Whether rcdoctor's tables cover its release line.
-    package var isKnown: Bool { number < (flavour == .valkey ? 90_300 : 81_100) }
+    package var isKnown: Bool { number < (flavour == .valkey ? 90_300 : 81_300) }
 
     /// Whether the server can load this RDB version; nil if unknown.
     package func reads(rdb: Int) -> Bool? {

@@ -13,6 +13,8 @@ package struct ACLFile: Sendable {
     }
 
     package private(set) var users: [User] = []
+    /// The rules of each user and role, as `ACLSyntax.rules(in:)` gives them.
+    package private(set) var ruleLines: [(line: Int, rules: [String])] = []
     /// The first line that is neither a user, a role nor a comment.
     package private(set) var badLine: (line: Int, flaw: LineFlaw)?
     /// Number of the first comment, which only Redis 8.8 and later accept.
@@ -29,6 +31,9 @@ package struct ACLFile: Sendable {
 
     package init(_ text: String) {
         var names: Set<String> = []
+        let roles = ACLRules.roles(
+            in: text.contains("role ") ? text.split(whereSeparator: \.isNewline).map(String.init) : []
+        )
         text.forEachLine { number, bytes in
             let line = bytes.text
             let words = line.split(whereSeparator: \.isWhitespace)
@@ -43,11 +48,12 @@ package struct ACLFile: Sendable {
                     duplicateLine = duplicateLine ?? number
                     return
                 }
-                users.append(User(line: number, rules: rules))
+                users.append(User(line: number, rules: rules.defining(roles)))
             } else if !isRole {
                 badLine = badLine ?? (number, Self.flaw(ofLine: words))
                 return
             }
+            ruleLines.append((number, ACLSyntax.rules(in: line)))
             let rules = words.dropFirst(2)
             if badRule == nil, let mistake = ACLSyntax.firstError(in: line) { badRule = (number, mistake) }
             if rules.contains(where: ACLSyntax.isAboutDatabases) { databaseLine = databaseLine ?? number }

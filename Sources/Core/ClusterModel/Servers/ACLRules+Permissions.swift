@@ -50,6 +50,23 @@ extension ACLRules {
         return names.first { other.allows($0) && !allows($0) }
     }
 
+    /// Whether the user may run all that applications, and the server itself, usually write to an AOF.
+    package var mayReplayOrdinaryWrites: Bool {
+        keys.contains("~*") && (Self.ordinaryWrites + ["select"]).allSatisfy(allows)
+    }
+
+    /// The write commands that `other` may run, and this user may not.
+    package func missingWrites(of other: ACLRules) -> [String] {
+        Self.writeCommands.filter { other.allows($0) && !allows($0) }
+    }
+
+    private static let writeCommands = ServerCommand.all.filter(\.writes).map {
+        $0.name.lowercased().replacing(" ", with: "|")
+    }
+    private static let ordinaryWrites = Set(writeCommands).intersection(commonKeyCommands).filter {
+        ServerCommand.categories["@dangerous"]?.contains($0[...]) != true
+    }
+
     private static let commonKeyCommands = ServerCommand.all
         .filter { $0.firstKey != .none && $0.since < "6.0" && !$0.name.contains(" ") }.map { $0.name.lowercased() }
 

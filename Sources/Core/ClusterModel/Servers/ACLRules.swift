@@ -13,6 +13,8 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var selectors: [String] = []
     /// The roles that grant further permissions (Valkey 9.2).
     package private(set) var roles: Set<String> = []
+    /// What those roles grant, as far as their definitions are known.
+    private var roleRules: [String] = []
     /// The databases that the user may select (Valkey 9.1); nil for all of them.
     package private(set) var databases: Set<Int>?
     /// Whether no `resetchannels` removes the channels that `acl-pubsub-default` grants to a new user.
@@ -29,6 +31,31 @@ package struct ACLRules: Sendable, Hashable {
         user = tokens.removeFirst()
         for word in tokens { apply(word) }
         newestHash = tokens.last { $0.hasPrefix("#") }.map { Secret($0.lowercased()) }
+    }
+
+    /// The users among the lines of ACL LIST or of a file, each with the definitions of its roles.
+    package static func users(in lines: [String]) -> [ACLRules] {
+        let roles = roles(in: lines)
+        return lines.compactMap { ACLRules($0)?.defining(roles) }
+    }
+
+    /// Reads the lines `role NAME RULE…`, by name.
+    package static func roles(in lines: some Sequence<String>) -> [String: ACLRules] {
+        let roles = lines.filter { $0.hasPrefix("role ") }.compactMap { ACLRules("user" + $0.dropFirst(4)) }
+        return Dictionary(roles.map { ($0.user, $0) }) { _, last in last }
+    }
+
+    /// This user, with the definitions of its roles as a part of its ``canonicalForm``.
+    package func defining(_ definitions: [String: ACLRules]) -> ACLRules {
+        var user = self
+        user.roleRules = roles.sorted().compactMap { definitions[$0] }.map { role in
+            let commands = Array(role.comparableCommands.drop { $0 == "-@all" })
+            let parts = [
+                commands, role.keys.sorted(), role.channels.sorted(), role.selectors, [role.databaseRule ?? ""],
+            ]
+            return parts.joined().joined(separator: " ")
+        }
+        return user
     }
 
     /// Creates a new user and applies the arguments of ACL SETUSER to that user.
@@ -64,7 +91,7 @@ package struct ACLRules: Sendable, Hashable {
             user, isOn ? "on" : "off", nopass ? "nopass" : "", hashText,
             comparableCommands.joined(separator: " "), keys.sorted().joined(separator: " "),
             channels.sorted().joined(separator: " "), selectors.joined(separator: " "), databaseRule ?? "",
-            roles.sorted().joined(separator: ","),
+            (roles.sorted() + roleRules).joined(separator: ","),
         ]
         return Secret(parts.joined(separator: "\n"))
     }

@@ -34,14 +34,6 @@ package struct ACLSyntax {
         return selector == nil ? nil : Mistake(text: "a selector whose parenthesis is not closed")
     }
 
-    /// Whether a server accepts a command or database rule, such as `+hexpire` or `db=1`; true if that is unknown.
-    package static func isSupported(_ rule: Substring, in version: ServerVersion) -> Bool {
-        if isAboutDatabases(rule) { return version.hasDatabasePermissions }
-        let command = ServerCommand.find(rule.dropFirst().split(separator: "|").map(String.init))
-        guard let since = command.flatMap({ ServerVersion(version.flavour, text: $0.since) }) else { return true }
-        return since <= version
-    }
-
     static func isAboutDatabases(_ word: Substring) -> Bool {
         ["alldbs", "resetdbs"].contains(word.lowercased()) || word.lowercased().hasPrefix("db=")
     }
@@ -95,7 +87,7 @@ package struct ACLSyntax {
             .map { "a misspelt \(isCategory ? "category" : "command"); did you mean \($0)?" }
     }
 
-    private static let categories = Set(ServerCommand.categories.keys).union(["@all"])
+    static let categories = Set(ServerCommand.categories.keys).union(["@all"])
     private static let commands = Set(ServerCommand.all.map { $0.name.lowercased().replacing(" ", with: "|") })
     private static let flags: Set = [
         "on", "off", "nopass", "resetpass", "clearselectors", "sanitize-payload", "skip-sanitize-payload",

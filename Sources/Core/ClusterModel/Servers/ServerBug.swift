@@ -20,12 +20,28 @@ package enum ServerBug: Sendable, CaseIterable {
     ///
     /// Later releases of Redis convert such a listpack if it has the RDB version 14 or 15. Valkey 9.1.3 reads both forms.
     case shortensListpackEntries
+    /// A start skips the commands in an AOF's transactions that the default user may not run (Redis #14545).
+    ///
+    /// Measured on Redis 7.2.11 and Valkey 9.1.0; the ranges are from `createAOFClient` and `execCommand` of each tag.
+    case dropsTransactionsOfAOF
+    /// CONFIG GET and CONFIG REWRITE omit the event class `n` of notify-keyspace-events if `A` is set, too.
+    case omitsNewKeyEvents
 
     /// The affected releases, as ranges of `ServerVersion.number`.
     private var releases: [Flavour: [Range<Int>]] {
         switch self {
         case .dropsImportedSlot: [.redis: [70_013..<70_204]]
         case .staysPausedAfterFailover: [.redis: [60_200..<70_000]]
+        case .dropsTransactionsOfAOF:
+            [
+                .redis: [70_000..<80_100, 80_200..<80_404],
+                .valkey: [70_200..<70_215, 80_000..<80_011, 80_100..<80_110, 90_000..<90_006, 90_100..<90_102],
+            ]
+        case .omitsNewKeyEvents:
+            [
+                .redis: [70_000..<81_200],
+                .valkey: [70_200..<70_216, 80_000..<80_013, 80_100..<80_112, 90_000..<90_008, 90_100..<90_104],
+            ]
         case .shortensListpackEntries:
             [.redis: [80_800..<80_805, 81_000..<81_004], .valkey: [80_008..<80_009, 90_100..<90_103]]
         case .atomicMigrationMixesDatabases: [.valkey: [90_000..<90_007, 90_100..<90_103]]
@@ -37,7 +53,9 @@ package enum ServerBug: Sendable, CaseIterable {
 
     fileprivate var corruptsAtomicMigration: Bool {
         switch self {
-        case .dropsImportedSlot, .staysPausedAfterFailover, .shortensListpackEntries: false
+        case .dropsImportedSlot, .staysPausedAfterFailover, .shortensListpackEntries, .dropsTransactionsOfAOF,
+            .omitsNewKeyEvents:
+            false
         case .atomicMigrationMixesDatabases, .atomicMigrationDropsPendingEntries, .atomicMigrationSkipsMSETEX,
             .atomicMigrationAcceptsStaleClaim:
             true

@@ -39,6 +39,12 @@ package struct ServerVersion: Sendable, Hashable {
         }
     }
 
+    /// Reads the output of `redis-server --version`: `Redis server v=7.0.15 sha=…`.
+    package init?(versionOutput text: String) {
+        guard let match = text.firstMatch(of: /v=(\S+)/) else { return nil }
+        self.init(text.hasPrefix("Valkey") ? .valkey : .redis, text: match.1)
+    }
+
     /// The version as one number to compare: 70015 for 7.0.15.
     package var number: Int { major * 10_000 + minor * 100 + patch }
 

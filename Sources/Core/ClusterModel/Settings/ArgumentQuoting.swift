@@ -1,5 +1,10 @@
 /// Writes an argument so that the server reads back exactly the same bytes.
-enum ArgumentQuoting {
+package enum ArgumentQuoting {
+    /// A line of a config file, without its line break.
+    package static func line(_ words: [String]) -> String {
+        words.map { String(decoding: quoted(Array($0.utf8)), as: UTF8.self) }.joined(separator: " ")
+    }
+
     /// The argument as it is where that is safe, else in double quotes (as `sdscatrepr` writes it).
     static func quoted(_ value: [UInt8]) -> [UInt8] {
         let isPlain = !value.isEmpty && value.allSatisfy { $0 > 0x20 && $0 != 0x7F && !special.contains($0) }

@@ -15,6 +15,7 @@ package enum DirectiveAge {
     package static func isSupported(_ name: String, in version: ServerVersion) -> Bool {
         let name = name.lowercased()
         guard !version.isDevelopment, let age = ages[name] else { return true }
+        if name == ClusterBusProtection.setting { return ClusterBusProtection.exists(in: version) }
         if version.flavour == .redis, let end = removalVersions[name], version.number >= end { return false }
         return (version.flavour == .valkey ? age.valkey : age.redis).map { version.number >= $0 } ?? false
     }

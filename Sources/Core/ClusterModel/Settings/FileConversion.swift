@@ -22,6 +22,8 @@ package struct FileConversion: Sendable {
     package let renamesSentinelOption: Bool
     /// Whether `alldbs` must be removed from users; Valkey 9.1.0 writes that rule even without an ACL file.
     package let removesAllDatabasesRule: Bool
+    /// Whether cluster-bus-port-protected-mode must be removed.
+    package let removesBusProtection: Bool
     /// The fields that must be removed from nodes.conf, sorted.
     package let removedNodeFields: [String]
 
@@ -35,9 +37,10 @@ package struct FileConversion: Sendable {
             .map { (name: $0.key, formerName: $0.value) }
         renamesSentinelOption = isLost(valkeySince: 80_000)
         removesAllDatabasesRule = writer.hasDatabasePermissions && !reader.hasDatabasePermissions
+        removesBusProtection = ClusterBusProtection.exists(in: writer) && !ClusterBusProtection.exists(in: reader)
         removedNodeFields = Self.nodeFieldVersions.filter { isLost(valkeySince: $0.value) }.keys.sorted()
     }
 
     /// Whether the reader may reject a config or ACL file that is not converted.
-    package var isNeeded: Bool { !renamedDirectives.isEmpty || removesAllDatabasesRule }
+    package var isNeeded: Bool { !renamedDirectives.isEmpty || removesAllDatabasesRule || removesBusProtection }
 }

@@ -9,8 +9,10 @@ package enum KnownDirectives {
 
     /// Whether a module may define the directive: as MODULE.NAME, or with the prefix of a module that Redis 8 ships.
     package static func mayBelongToModule(_ name: String) -> Bool {
-        name.contains(".") || ["search-", "ts-", "bf-", "cf-", "json-"].contains(where: name.hasPrefix)
+        name.contains(".") || bundledModulePrefixes.contains(where: name.hasPrefix)
     }
+
+    static let bundledModulePrefixes = ["search-", "ts-", "bf-", "cf-", "json-"]
 
     /// The closest known directive, if one is close enough to be what was meant.
     package static func nearest(to name: String) -> String? {

@@ -6,6 +6,9 @@ package enum SettingDefaults {
         case "repl-backlog-size": version.flavour == .valkey && version.major >= 8 ? "10485760" : "1048576"
         // Before 6.2, any config file clears the defaults, even without a save line.
         case "save": version.number >= 60_200 ? "3600 1 300 100 60 10000" : nil
+        case "aclfile": ""
+        case "maxclients": "10000"
+        case ClusterBusProtection.setting: ClusterBusProtection.isOnByDefault(in: version) ? "yes" : "no"
         case "tcp-keepalive": version.number >= 30_200 ? "300" : "0"
         default: values[name]
         }
@@ -34,5 +37,8 @@ package enum SettingDefaults {
     ]
 
     /// The names of all settings with a known default.
-    package static let names = values.keys.sorted() + ["repl-backlog-size", "save", "tcp-keepalive"]
+    package static let names =
+        values.keys.sorted() + [
+            "aclfile", "maxclients", "repl-backlog-size", "save", "tcp-keepalive", ClusterBusProtection.setting,
+        ]
 }

@@ -32,6 +32,16 @@ enum SettingGrammar: String, CustomStringConvertible {
         }
     }
 
+    /// Whether a valid line is written as before 7.0, with one group of values, and each value as its own argument.
+    func hasOriginalForm(_ directive: ConfigDirective) -> Bool {
+        switch self {
+        case .dir, .include, .logfile, .loadmodule, .rename, .user: true
+        case .save: directive.values.isEmpty || directive.argumentCount == 2
+        case .outputLimits: directive.argumentCount == 4
+        case .bind, .oomScores, .percentiles, .replicaof: directive.argumentCount == directive.values.count
+        }
+    }
+
     var description: String {
         switch self {
         case .bind: "addresses or host names without port or netmask, separated by spaces"

@@ -3,8 +3,8 @@
 extension SettingTable {
     /// A setting, the kind of its value, and its range or its words: what at least one of these servers takes.
     ///
-    /// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Redis 8.10.5,
-    /// Valkey 8.1.8, Valkey 9.1.0, Valkey 9.1.2, Valkey 9.2.2; 2027-01.
+    /// Redis 6.2.6, Redis 6.2.14, Redis 7.0.15, Redis 7.2.11, Redis 7.4.7, Redis 8.2.3, Redis 8.6.2, Redis 8.8.0, Redis
+    /// 8.10.5, Redis 8.12.2, Valkey 8.1.8, Valkey 9.0.3, Valkey 9.1.0, Valkey 9.1.2, Valkey 9.2.2; 2027-01.
     static let values = """
         acl-pubsub-default choice allchannels resetchannels
         aclfile text
@@ -45,6 +45,7 @@ extension SettingTable {
         bind-source-addr text
         bio-cpulist text
         bio_cpulist text
+        bitmap-default-roaring yes-no
         busy-reply-threshold number 0 9223372036854775807
         client-query-buffer-limit bytes 1048576
         cluster-allow-pubsubshard-when-down yes-no
@@ -89,6 +90,7 @@ extension SettingTable {
         commandlog-slow-execution-max-len number 0 9223372036854775807
         crash-log-enabled yes-no
         crash-memcheck-enabled yes-no
+        daemonize yes-no
         databases number 1 2147483647
         dbfilename file-name
         disable-thp yes-no
@@ -120,6 +122,7 @@ extension SettingTable {
         ignore-warnings text
         import-mode yes-no
         io-threads number 1 256
+        io-threads-client-types flags all replication-compressed master-compressed replica-compressed replication master replica normal
         io-threads-do-reads yes-no
         jemalloc-bg-thread yes-no
         key-load-delay number -2147483648 2147483647
@@ -135,7 +138,9 @@ extension SettingTable {
         lfu-log-factor number 0 2147483647
         list-compress-depth number 0 2147483647
         list-max-listpack-size number -2147483648 2147483647
+        list-max-ziplist-entries text
         list-max-ziplist-size number -2147483648 2147483647
+        list-max-ziplist-value text
         locale-collate text
         log-format choice legacy logfmt json
         log-timestamp-format choice legacy iso8601 milliseconds
@@ -161,7 +166,8 @@ extension SettingTable {
         min-slaves-to-write number 0 2147483647
         mptcp yes-no
         no-appendfsync-on-rewrite yes-no
-        notify-keyspace-events letters Ag$lshzxeKEtmdnocaSTIVp
+        notify-keyspace-events letters Ag$lshzxeKEtmdnocaSTIVpb
+        off-cpu-tracking yes-no
         oom-score-adj choice no yes relative absolute
         pidfile text
         port number 0 65535
@@ -234,6 +240,7 @@ extension SettingTable {
         stream-idmp-maxsize number 1 10000
         stream-node-max-bytes bytes
         stream-node-max-entries number 0 9223372036854775807
+        stream-stats yes-no
         supervised choice upstart systemd auto no
         syslog-enabled yes-no
         syslog-facility choice user local0 local1 local2 local3 local4 local5 local6 local7
@@ -277,5 +284,57 @@ extension SettingTable {
         zset-max-listpack-value bytes
         zset-max-ziplist-entries number
         zset-max-ziplist-value bytes
+        """
+
+    /// The release lines that `differences` covers, oldest first.
+    static let measuredReleases = """
+        redis-6.2 redis-7.0 redis-7.2 redis-7.4 redis-8.6 redis-8.8 redis-8.10 redis-8.12 valkey-9.0 valkey-9.1
+        valkey-9.2
+        """
+
+    /// A setting, the release lines that differ from `values`, and the kind of its value there.
+    static let differences = """
+        cluster-replica-no-failover redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1 yes-no
+        cluster-slave-no-failover redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1 yes-no
+        cluster-slot-stats-enabled valkey-9.0,valkey-9.1,valkey-9.2 yes-no
+        commandlog-reply-larger-than valkey-9.2 bytes -1
+        commandlog-reply-larger-than valkey-9.0,valkey-9.1 number -1 9223372036854775807
+        commandlog-request-larger-than valkey-9.2 bytes -1
+        commandlog-request-larger-than valkey-9.0,valkey-9.1 number -1 9223372036854775807
+        dynamic-hz valkey-9.0,valkey-9.1,valkey-9.2 ignored
+        hash-max-listpack-entries redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        hash-max-ziplist-entries redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        io-threads redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12 number 1 128
+        io-threads-do-reads redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 ignored
+        list-max-ziplist-entries redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 ignored
+        list-max-ziplist-value redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 ignored
+        log-format valkey-9.0 choice legacy logfmt
+        loglevel redis-6.2,redis-7.0 choice debug verbose notice warning
+        lua-replicate-commands redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 ignored
+        maxmemory-policy redis-6.2,redis-7.0,redis-7.2,redis-7.4,valkey-9.0,valkey-9.1,valkey-9.2 choice volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction
+        maxmemory-samples redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 1 64
+        notify-keyspace-events redis-8.12 letters abcdeghlmnostxzAEIKSTV$
+        notify-keyspace-events redis-8.8,redis-8.10 letters acdeghlmnostxzAEIKSTV$
+        notify-keyspace-events redis-8.6 letters cdeghlmnostxzAEK$
+        notify-keyspace-events valkey-9.2 letters deghlmnpstxzAEK$
+        notify-keyspace-events redis-7.0,redis-7.2,redis-7.4,valkey-9.0,valkey-9.1 letters deghlmnstxzAEK$
+        notify-keyspace-events redis-6.2 letters deghlmstxzAEK$
+        rdbcompression redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1 yes-no
+        repl-compression valkey-9.2 choice no yes lz4 zstd
+        repl-diskless-load redis-6.2,redis-7.0,redis-7.2,redis-7.4 choice disabled on-empty-db swapdb
+        repl-diskless-load valkey-9.0,valkey-9.1,valkey-9.2 choice disabled on-empty-db swapdb flush-before-load
+        repl-diskless-load redis-8.6,redis-8.8,redis-8.10,redis-8.12 choice disabled on-empty-db swapdb flushdb
+        sanitize-dump-payload valkey-9.2 ignored
+        set-max-intset-entries redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        set-max-listpack-entries redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        set-max-listpack-value redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        shutdown-on-sigint redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12 flags default save nosave now force
+        shutdown-on-sigterm redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12 flags default save nosave now force
+        slot-migration-max-failover-repl-bytes valkey-9.0 bytes
+        tls-auth-clients-user redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0 choice CN off
+        tracking-table-max-keys redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        unixsocketperm redis-6.2 text
+        zset-max-listpack-entries redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
+        zset-max-ziplist-entries redis-6.2,redis-7.0,redis-7.2,redis-7.4,redis-8.6,redis-8.8,redis-8.10,redis-8.12,valkey-9.0,valkey-9.1,valkey-9.2 number 0 9223372036854775807
         """
 }

@@ -11,9 +11,7 @@ package enum SettingTable {
             return grammar.accepts(directive) ? nil : grammar.description
         }
         guard let kind = kinds[directive.name] else { return nil }
-        if case .flags = kind { return directive.values.allSatisfy(kind.accepts) ? nil : kind.description }
-        let isValid = directive.argumentCount == 1 && directive.arguments.allSatisfy(kind.accepts)
-        return isValid ? nil : kind.description
+        return kind.accepts(directive) ? nil : kind.description
     }
 
     /// The expected value, if CONFIG SET rejects this one in every version or it is probably a mistake; else nil.
@@ -34,7 +32,7 @@ package enum SettingTable {
         case nil: return nil
         case .flags(let choices):
             let words = value.split(separator: " ").map(String.init)
-            return !words.isEmpty && words.allSatisfy(Kind.choice(choices).accepts) ? nil : description
+            return !words.isEmpty && words.allSatisfy { Kind.choice(choices).accepts($0) } ? nil : description
         // A server reads an empty size as 0, so an unset shell variable would remove a limit.
         case .bytes where value.isEmpty, .bytesOrPercent where value.isEmpty: return description
         case let kind?: return kind.accepts(value) ? nil : description
@@ -78,7 +76,7 @@ package enum SettingTable {
         return isSwitch || isPartOfChoice ? .likelyMistake : LineFlaw(of: word, among: choices.map { $0.lowercased() })
     }
 
-    private enum Kind: CustomStringConvertible {
+    enum Kind: CustomStringConvertible {
         case text
         case fileName
         case letters(String)
@@ -110,6 +108,11 @@ package enum SettingTable {
                 self = .number(limits.count == 2 ? limits[0]...limits[1] : Int.min...Int.max)
             default: return nil
             }
+        }
+
+        func accepts(_ directive: ConfigDirective) -> Bool {
+            if case .flags = self { return directive.values.allSatisfy { accepts($0) } }
+            return directive.argumentCount == 1 && directive.arguments.allSatisfy { accepts($0) }
         }
 
         func accepts(_ value: String) -> Bool {
@@ -168,7 +171,7 @@ package enum SettingTable {
         }
     }
 
-    private static let kinds: [String: Kind] = {
+    static let kinds: [String: Kind] = {
         var kinds: [String: Kind] = [:]
         values.forEachLine { _, line in
             let fields = line.split(separator: UInt8(ascii: " ")).map { Substring($0) }

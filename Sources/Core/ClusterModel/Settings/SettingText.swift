@@ -39,6 +39,12 @@ package enum SettingText {
         "cluster-announce-human-nodename", "syslog-ident",
     ]
 
+    /// A value of a config file, without the part that this version applies but does not report.
+    package static func reportedPart(of value: String, name: String, in version: ServerVersion) -> String {
+        let omitsClass = name == "notify-keyspace-events" && ServerBug.omitsNewKeyEvents.affects(version)
+        return omitsClass && events(value).contains("A") ? value.filter { $0 != "n" } : value
+    }
+
     /// Whether the running value is expected to match the file; the server adjusts some settings itself.
     package static func isComparable(_ name: String) -> Bool { !incomparable.contains(name) }
 
@@ -94,7 +100,7 @@ package enum SettingText {
         var letters = Set(value.filter { $0 != "\"" && $0 != "'" })
         if letters.contains("A") { letters.formUnion("g$lshzxet") }
         if letters.isSuperset(of: "g$lshzxet") { letters.insert("A") }
-        if letters.contains("A") { letters.subtract("g$lshzxetd") }
+        if letters.contains("A") { letters.subtract("g$lshzxetdabrp") }
         return String(letters.sorted())
     }
 }

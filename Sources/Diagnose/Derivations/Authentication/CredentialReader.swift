@@ -43,10 +43,14 @@ struct CredentialReader {
         }
     }
 
+    /// An aclfile may be empty, and then has no row in `acl_user`.
+    static let nodesWithReadACLFile =
+        "SELECT node FROM collection WHERE collector = '\(CollectorName.aclFile.rawValue)' AND status = 'ok'"
+
     /// The config files that were read completely; for a running node, only the file that it was started with.
     private static let configFiles = """
         SELECT f.node, f.file, coalesce(n.flavour, f.flavour) AS flavour, n.version, f.version_num, c.common_name,
-            p.platform, p.arguments, r.node IS NOT NULL AS is_running
+            p.platform, p.arguments, r.node IS NOT NULL AS is_running, f.node IN (\(nodesWithReadACLFile)) AS has_acl_file
         FROM config_file AS f
         LEFT JOIN runs_from AS r ON r.node = f.node
         LEFT JOIN node AS n ON n.node = f.node
@@ -151,7 +155,8 @@ struct CredentialReader {
 
         let hasACLFile = file.values["aclfile"] != nil || live?.values["aclfile"] != nil
         let aclFiles = origins.filter { $0.key != Self.live && !$0.value.users.isEmpty }.values
-        if hasACLFile, aclFiles.count != 1 { return node }
+        let isEmpty = aclFiles.isEmpty && row["is_running"] && row["has_acl_file"]
+        if hasACLFile, aclFiles.count != 1, !isEmpty { return node }
         let source = hasACLFile ? aclFiles.first ?? file : file
         node.access.users = Self.users(in: source, settings: file, version: node.version?.number ?? row["version_num"])
         node.access.hasAllUsers = true

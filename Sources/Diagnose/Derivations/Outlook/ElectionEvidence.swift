@@ -11,8 +11,8 @@ struct ElectionEvidence: Sendable {
         /// The replicas that it counts, including those with `replica-announced no`, which it does not list.
         let replicaCount: Int
         let isInTilt: Bool
-        /// Whether its config file was read, and has no `sentinel rename-command`.
-        let usesStandardCommands: Bool
+        /// The commands whose new names it has from `sentinel rename-command`; nil if its config file was not read.
+        let renamedCommands: Set<String>?
     }
 
     /// The best that any Sentinel reports about a replica.
@@ -50,7 +50,7 @@ struct ElectionEvidence: Sendable {
                     group: row["name"],
                     replicaCount: row.number("replicas") ?? 0,
                     isInTilt: row.number("tilt") == 1,
-                    usesStandardCommands: row.number("renames") == 0
+                    renamedCommands: row.text("renames").map { Set($0.split(separator: " ").map(String.init)) }
                 )
             )
         }
@@ -72,7 +72,8 @@ struct ElectionEvidence: Sendable {
 
     private static let monitorQuery = """
         SELECT m.node, m.name, m.master, m.replicas, s.tilt,
-            (SELECT max(renames_for_sentinel) FROM config_file WHERE node = m.node AND complete) AS renames
+            (SELECT max(iif(renames_for_sentinel, sentinel_renames, '')) FROM config_file
+                WHERE node = m.node AND complete) AS renames
         FROM sentinel_master AS m LEFT JOIN sentinel AS s ON s.node = m.node ORDER BY m.node, m.name
         """
 

@@ -63,7 +63,22 @@ extension Outlook {
             // An obstacle to the sync is reported by itself.
             replicaCount += 1
         }
+        concerns += untestedFollowers(of: successor, among: others, replicaCount: replicaCount)
         return service(after: master, by: successor, replicaCount: replicaCount) + concerns
+    }
+
+    /// With min-replicas-to-write, the writes depend on connections that the other replicas don't have today.
+    ///
+    /// Clients, Sentinels and the cluster bus are connected to the successor already, or this scan has tested them.
+    private func untestedFollowers(of successor: ModelledServer, among followers: [ModelledServer], replicaCount: Int)
+        -> [Concern]
+    {
+        guard successor.requiresReplicas else { return [] }
+        let untested = followers.filter { !isConnectionTested(from: $0.name, to: successor.name) }
+        guard successor.status.writeRefusal(goodReplicas: replicaCount - untested.count) == .tooFewReplicas else {
+            return []
+        }
+        return untested.map { Concern(gap: .connectionUntested, node: $0.name, peer: successor.name) }
     }
 
     /// The candidates that have the master's data, or else why there are none.
@@ -151,9 +166,10 @@ extension Outlook {
     /// Whether the Sentinels may promote a replica; they use their open connections for that.
     private func reconfiguration(of successor: ModelledServer, by monitors: [ElectionEvidence.Monitor]) -> [Concern] {
         let refused = Concern(obstacle: .sentinelRefused, node: successor.name)
-        if !successor.missingCommands.subtracting(["psync", "replconf", "migrate"]).isEmpty {
+        let renamed = successor.missingCommands.subtracting(["psync", "replconf", "migrate"])
+        if !renamed.isEmpty {
             let unknown = Concern(gap: .untestedSetting, node: successor.name, setting: "rename-command")
-            return [monitors.allSatisfy(\.usesStandardCommands) ? refused : unknown]
+            return [monitors.allSatisfy { $0.renamedCommands?.isSuperset(of: renamed) == false } ? refused : unknown]
         }
         let refusals = monitors.count { monitor in
             let link = AuthenticationModel.Link(

@@ -22,7 +22,7 @@ extension Outlook {
     /// - Parameter links: the connections that the server opens or receives now.
     func restart(of server: ModelledServer, links: [AuthenticationModel.Link]) -> [Concern] {
         guard server.isExamined else { return [Concern(gap: .unexamined, node: server.name)] }
-        var concerns = [lackOfPersistence(server)].compactMap(\.self)
+        var concerns = [lackOfPersistence(server)].compactMap(\.self) + lossesAtLoading(server) + lines(of: server)
         if hasUnexaminedSentinels(server) { concerns.append(Concern(gap: .sentinelsUnexamined, node: server.name)) }
         if server.status.role == .replica, !server.isLinkUp {
             concerns.append(Concern(gap: .notInSync, node: server.name))
@@ -49,6 +49,9 @@ extension Outlook {
         if !server.hasSettings, !server.isSentinel { return .settingsDenied }
         guard let launch, files.serversWithProcess.contains(server.name) else { return .filesUnread }
         if launch.hasFile && launch.origin == nil || files.paths[server.name] == nil { return .filesDenied }
+        if files.serversWithNewBinary.contains(server.name) { return .binaryReplaced }
+        // A newer server may have options whose effect is unknown.
+        if server.version?.isKnown != true, launch.mayHaveOptions { return .commandLine }
         if launch.hasFile {
             if server.isSentinel { return nil }
             if launch.mayRevertChanges { return .commandLine }
@@ -112,8 +115,10 @@ extension Outlook {
         -> [Concern]
     {
         var concerns = startup(of: restart) + location(of: restart, for: server)
-        concerns += [role(of: restart, for: server), data(of: restart, for: server), commands(of: server)]
-            .compactMap(\.self)
+        concerns += [
+            busProtection(of: restart.server), role(of: restart, for: server), data(of: restart, for: server),
+            commands(of: server),
+        ].compactMap(\.self)
 
         // A replica has to be fit for a later promotion, so it is judged as a master, too.
         let upstream = server.status.master.map { NodeName($0) } ?? server.name
@@ -128,6 +133,31 @@ extension Outlook {
 
     // MARK: - The process
 
+    /// The lines that are not accounted for; those that the process has started with come last.
+    private func lines(of server: ModelledServer) -> [Concern] {
+        let lines = files.lines[server.name] ?? []
+        return (lines.filter { !$0.isLoaded } + lines.filter(\.isLoaded)).map { line in
+            let isRejected = line.doubt == .rejectedRule
+            return Concern(
+                obstacle: isRejected ? .cannotStart : nil,
+                gap: isRejected ? nil : .unverifiedLine,
+                node: server.name,
+                setting: line.setting,
+                value: line.place,
+                detail: line.doubt.rawValue,
+                isMitigated: line.isLoaded
+            )
+        }
+    }
+
+    private func busProtection(of server: ModelledServer) -> Concern? {
+        let setting = ClusterBusProtection.setting
+        guard server.isClusterNode, server[setting] != nil, let version = server.version,
+            ClusterBusProtection.preventsStart(of: version, value: { server[$0] })
+        else { return nil }
+        return Concern(obstacle: .cannotStart, node: server.name, setting: setting, detail: "protected_bus")
+    }
+
     private func startup(of restart: Restart) -> [Concern] {
         let node = restart.server.name
         return (files.paths[node] ?? []).filter { $0.result != .ok }.compactMap { path in
@@ -141,7 +171,8 @@ extension Outlook {
                 // A replica gets its data from its master, but a cluster node has its ID in that directory.
                 let needsDirectory = restart.server.status.role == .master || restart.server.isClusterNode
                 return needsDirectory
-                    ? Concern(obstacle: .dataNotLoaded, node: node, setting: "dir", value: path.value) : nil
+                    ? Concern(obstacle: .dataNotLoaded, node: node, setting: "dir", value: path.value)
+                    : Concern(gap: .untestedSetting, node: node, setting: "dir", value: path.value)
             default:
                 let result = path.result.rawValue
                 return Concern(
@@ -166,13 +197,15 @@ extension Outlook {
                 value: new[name]
             )
         }
-        if server.isSentinel { return isSentinelMoving(server) ? [concern(nil, "port")] : [] }
+        if server.isSentinel { return settingThatMoves(sentinel: server).map { [concern(nil, $0)] } ?? [] }
         return restart.changed.sorted().compactMap { name in
             switch name {
             case "port", "tls-port", "unixsocket":
-                // An additional port does no harm.
-                return ["0", ""].contains(files.settings[server.name]?.running[name])
-                    ? nil : concern(.addressChanges, name)
+                guard ["0", ""].contains(files.settings[server.name]?.running[name]) else {
+                    return concern(.addressChanges, name)
+                }
+                // An additional port may be in use, or need a build with TLS.
+                return name == "unixsocket" ? nil : concern(nil, name)
             case "cluster-port":
                 return server.isClusterNode ? concern(nil, name) : nil
             case "cluster-enabled":
@@ -192,7 +225,11 @@ extension Outlook {
             case "bind":
                 let (before, after) = (BindSetting(text: server[name] ?? ""), BindSetting(text: new[name] ?? ""))
                 if after.isWildcard || !before.isWildcard && Set(after.addresses).isSuperset(of: before.addresses) {
-                    return nil
+                    // `StartupCheck` tests only IPv4 addresses.
+                    let isTested = Set(after.requiredAddresses).subtracting(before.addresses).allSatisfy {
+                        $0 == "*" || AddressRange($0) != nil && !$0.contains(":")
+                    }
+                    return isTested && !files.serversSharingPort.contains(server.name) ? nil : concern(nil, name)
                 }
                 let losesOwnAddress = server.endpoint.map {
                     before.addresses.contains($0.host) && !after.addresses.contains($0.host)
@@ -204,7 +241,8 @@ extension Outlook {
                     name
                 )
             default:
-                return Self.isUntested(name) ? concern(nil, name) : nil
+                let isRemoved = StartupEvidence.removableNames.contains(name) && new[name] == ""
+                return Self.isUntested(name) || isRemoved ? concern(nil, name) : nil
             }
         }
     }
@@ -220,15 +258,18 @@ extension Outlook {
         }
     }
 
-    /// A Sentinel reports no settings, so only its port can be compared with its file.
-    private func isSentinelMoving(_ sentinel: ModelledServer) -> Bool {
+    /// A Sentinel reports no settings, so its file is compared with the address at which it is known.
+    private func settingThatMoves(sentinel: ModelledServer) -> String? {
         let lines = files.settings[sentinel.name]?.lines ?? [:]
-        guard let running = sentinel.status.info?["tcp_port"] ?? sentinel.endpoint.map({ "\($0.port)" }) else {
-            return false
-        }
+        func applies(_ name: String) -> Bool { files.launches[sentinel.name]?.overrides(name) != true }
         let ports = [lines["port"]?.last ?? "26379", lines["tls-port"]?.last]
-        return !ports.contains(running)
-            && files.launches[sentinel.name]?.overrides("port") != true
+        let running = sentinel.status.info?["tcp_port"] ?? sentinel.endpoint.map { "\($0.port)" }
+        if running != nil, !ports.contains(running), applies("port") { return "port" }
+        guard sentinel.hasNetworkAddress else { return nil }
+        if lines["bind"]?.last.map(BindSetting.init(text:))?.isOnlyLoopback == true, applies("bind") { return "bind" }
+        let isOpen = sentinel.credentials.access.users[AccessControl.defaultUser]?.acceptsAnyPassword == true
+        let isProtected = lines["protected-mode"]?.last?.lowercased() == "yes" && sentinel.version?.major ?? 0 >= 7
+        return isOpen && isProtected && applies("protected-mode") ? "protected-mode" : nil
     }
 
     // MARK: - Role and data
@@ -270,6 +311,15 @@ extension Outlook {
         return Concern(obstacle: .noPersistence, node: server.name, detail: detail, isMitigated: detail != nil)
     }
 
+    /// A replica gets its data from its master again.
+    private func lossesAtLoading(_ server: ModelledServer) -> [Concern] {
+        guard server.status.role == .master else { return [] }
+        // The counters cover all writes that the server has got since it loaded its AOF.
+        return (files.losses[server.name] ?? []).filter { $0 != .rareTransactions }.map {
+            Concern(obstacle: .dataNotLoaded, node: server.name, detail: $0.rawValue)
+        }
+    }
+
     /// Whether a master would load the file that has its keys: the AOF if appendonly is on, else the RDB file.
     private func data(of restart: Restart, for server: ModelledServer) -> Concern? {
         guard server.status.role == .master, server.writesAOF || server.savesAtShutdown else { return nil }
@@ -300,11 +350,7 @@ extension Outlook {
             for other in [peer, restarted(peer, applyingUncertain: false)?.server].compactMap(\.self) {
                 concerns += link(connection, from: isOrigin ? server : other, to: isOrigin ? other : server)
             }
-            // The connections of this scan are the test for the host that runs rcdoctor.
-            let isTested =
-                network.shareHost(server.name, peer.name) || files.launches[connection.origin]?.isLocal == true
-                || network.probe(from: connection.origin, to: connection.target) != nil
-            if !isTested {
+            if !isConnectionTested(from: connection.origin, to: connection.target) {
                 concerns.append(Concern(gap: .connectionUntested, node: connection.origin, peer: connection.target))
             }
         }

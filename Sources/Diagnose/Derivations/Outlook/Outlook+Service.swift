@@ -146,6 +146,14 @@ extension Outlook {
         return reader.reads(rdb: format) == false && !writer.adaptsRDB(for: reader) ? ("version", nil) : nil
     }
 
+    /// Whether anything shows what becomes of a new connection between two servers.
+    func isConnectionTested(from origin: NodeName, to target: NodeName) -> Bool {
+        let shareAddress = origin.endpoint.map { $0.host == target.endpoint?.host } == true && !network.isTranslated
+        // The connections of this scan are the test for the host that runs rcdoctor.
+        return shareAddress || network.shareHost(origin, target) || files.launches[origin]?.isLocal == true
+            || network.probe(from: origin, to: target) != nil
+    }
+
     /// Nil if the port is open, or if no attempt was made from that host.
     private func connection(from origin: ModelledServer, to target: ModelledServer) -> Concern? {
         guard let probe = network.probe(from: origin.name, to: target.name), !probe.isOpen else { return nil }

@@ -13,6 +13,15 @@ struct StartupEvidence: Sendable {
         let isChanged: Bool
     }
 
+    /// A row of `startup_line`.
+    struct Line {
+        /// As `FILE:LINE`.
+        let place: String
+        let setting: String?
+        let doubt: StartupDoubt
+        let isLoaded: Bool
+    }
+
     /// The values that a server's config file gives the settings in `names`.
     struct SavedSettings {
         /// The values as the server reports them now.
@@ -25,26 +34,41 @@ struct StartupEvidence: Sendable {
     private static let defaults: [String: String] = [
         "port": "6379", "tls-port": "0", "cluster-port": "0", "bind": "", "cluster-enabled": "no", "replicaof": "",
         "cluster-config-file": "nodes.conf", "dbfilename": "dump.rdb", "appendfilename": "appendonly.aof",
-        "appenddirname": "appendonlydir", "databases": "16", "maxclients": "10000", "tls-auth-clients": "yes",
+        "appenddirname": "appendonlydir", "databases": "16", "tls-auth-clients": "yes",
         "cluster-databases": "1", "unixsocket": "",
     ]
 
+    /// The settings that are empty by default, and without which a server may lose its users, its peers or its start.
+    static let removableNames = [
+        "aclfile", "bind-source-addr", "tls-ca-cert-dir", "tls-ca-cert-file", "tls-cert-file", "tls-ciphers",
+        "tls-ciphersuites", "tls-client-cert-file", "tls-client-key-file", "tls-key-file", "tls-protocols",
+        "unixsocketgroup",
+    ]
+
     private static let names =
-        defaults.keys.sorted() + [
+        defaults.keys.sorted() + removableNames + [
             "appendonly", "maxmemory", "maxmemory-policy", "min-replicas-to-write", "min-replicas-max-lag",
-            "protected-mode", "tls-replication", "tls-cluster", "cluster-preferred-endpoint-type",
+            "protected-mode", "tls-replication", "tls-cluster", "cluster-preferred-endpoint-type", "maxclients",
+            ClusterBusProtection.setting,
         ]
 
     static func isAnnouncement(_ name: String) -> Bool { name.contains("-announce-") && !name.hasSuffix("nodename") }
 
     static func defaultValue(of name: String, in version: ServerVersion) -> String? {
         if isAnnouncement(name) { return name.hasSuffix("port") ? "0" : "" }
+        if removableNames.contains(name) { return "" }
         return defaults[name] ?? SettingDefaults.value(of: name, in: version)
     }
 
     let launches: [NodeName: ServerLaunch]
     private(set) var settings: [NodeName: SavedSettings] = [:]
     private(set) var paths: [NodeName: [Path]] = [:]
+    private(set) var lines: [NodeName: [Line]] = [:]
+    private(set) var losses: [NodeName: [StartLoss]] = [:]
+    /// The servers whose binary has been deleted or replaced since their start.
+    private(set) var serversWithNewBinary: Set<NodeName> = []
+    /// The servers on whose port another process listens, at another address of the host.
+    private(set) var serversSharingPort: Set<NodeName> = []
     /// For each server, another one that writes the file from which the first would load its data.
     private(set) var sharedFiles: [NodeName: (other: NodeName, path: String)] = [:]
     /// The servers whose process was found on an examined host.
@@ -60,8 +84,20 @@ struct StartupEvidence: Sendable {
         serversWithProcess = try Set(db.nodeNames("SELECT node FROM host_process"))
         serversWithoutAOF = launches.isEmpty ? [] : try Set(db.nodeNames(Self.missingAOFs))
         serversWithMovableDirectory = launches.isEmpty ? [] : try Set(db.nodeNames(Self.movableDirectories))
+        for row in try db.rows("SELECT node, cause FROM lossy_start") {
+            losses[row["node"], default: []] += [StartLoss(rawValue: row["cause"])].compactMap(\.self)
+        }
         guard !launches.isEmpty else { return }
 
+        serversWithNewBinary = try Set(
+            db.nodeNames("SELECT node FROM host_process WHERE executable GLOB '* (deleted)'")
+        )
+        serversSharingPort = try Set(db.nodeNames(Self.sharedPorts))
+        for row in try db.rows("SELECT *, file || coalesce(':' || line, '') AS place FROM startup_line") {
+            let doubt = StartupDoubt(rawValue: row["doubt"]) ?? .unknownEffect
+            let line = Line(place: row["place"], setting: row["setting"], doubt: doubt, isLoaded: row["loaded"])
+            lines[row["node"], default: []].append(line)
+        }
         let names = Self.names.map { "'\($0)'" }.joined(separator: ", ")
         let rows = try db.cursor(
             """
@@ -87,6 +123,11 @@ struct StartupEvidence: Sendable {
         for row in try db.rows(Self.sharedDataFiles) { sharedFiles[row["node"]] = (row["other"], row["path"]) }
         for row in try db.rows("SELECT address, node FROM alias") { aliases[row["address"]] = row.nodeName("node") }
     }
+
+    private static let sharedPorts = """
+        SELECT a.node FROM listener AS a JOIN listener AS b USING (machine, port)
+        WHERE a.node IS NOT NULL AND b.node IS NOT a.node
+        """
 
     private static let missingAOFs = """
         SELECT f.node FROM data_file AS f JOIN persistence AS p ON p.node = f.node AND p.aof_enabled

@@ -45,12 +45,14 @@ package enum ACLDifferenceDerivation: Derivation {
         }
     }
 
-    /// Config files of nodes that have no aclfile: users not listed there are in memory only.
+    /// The file that would have a node's users: its aclfile if that was read, or its config file if it has none.
     private static func filesWithoutUsers(_ db: Database) throws -> [NodeName: String] {
         let sql = """
             SELECT r.node, r.origin FROM runs_from AS r
             JOIN config_file AS f ON f.node = r.node AND f.file = r.origin AND f.complete = 1
             JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value = ''
+            UNION ALL SELECT node, value FROM config WHERE origin = 'live' AND name = 'aclfile' AND value <> ''
+                AND node IN (\(CredentialReader.nodesWithReadACLFile))
             """
         return try db.rows(sql).reduce(into: [:]) { $0[$1["node"]] = $1["origin"] as String }
     }

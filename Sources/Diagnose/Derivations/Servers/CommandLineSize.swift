@@ -15,7 +15,8 @@ package struct CommandLineSize: Sendable {
             optionBytes = nil
             return
         }
-        let files = [file, String(file.trimmingPrefix(FilePath.directory(of: binary) + "/")), FilePath.name(of: file)]
+        let name = FilePath.name(of: file)
+        let files = [file, String(file.trimmingPrefix(FilePath.directory(of: binary) + "/")), name, "./" + name]
         // The systemd units of the packages pass these options.
         var options = [""] + (isSupervised ? ["--supervised systemd ", "--supervised systemd --daemonize no "] : [])
         if isSentinel { options += options.map { $0 + "--sentinel " } }

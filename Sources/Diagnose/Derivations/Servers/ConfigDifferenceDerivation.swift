@@ -11,10 +11,11 @@ package enum ConfigDifferenceDerivation: Derivation {
         let nodes = try db.rows(
             """
             SELECT r.node, r.origin, n.flavour, n.version, n.uptime_seconds AS uptime, f.age_seconds AS age,
-                f.complete, f.file, p.platform, p.arguments
+                f.complete, f.file, p.platform, p.arguments, h.file_limit
             FROM runs_from AS r JOIN node AS n ON n.node = r.node
             JOIN config_file AS f ON f.file = r.origin AND f.node = r.node
             LEFT JOIN pod AS p ON p.node = r.node
+            LEFT JOIN host_process AS h ON h.node = r.node
             WHERE r.origin IS NOT NULL ORDER BY r.node
             """
         ).compactMap(Subject.init)
@@ -43,6 +44,17 @@ package enum ConfigDifferenceDerivation: Derivation {
         /// Settings passed as container arguments; nil if a script starts the server and so may pass any.
         let arguments: [Substring]?
 
+        /// The soft limit of open files.
+        let fileLimit: Int?
+
+        /// Whether a difference is real: a server lowers maxclients by itself to fit its limit of open files.
+        func isComparable(_ name: String, running: String, written: [String]) -> Bool {
+            guard name == "maxclients" else { return SettingText.isComparable(name) }
+            guard let running = Int(running), let written = written.last.flatMap({ Int($0) }) else { return false }
+            let reservedFiles = 32
+            return running > written || fileLimit.map { $0 > running.plus(reservedFiles) } == true
+        }
+
         /// Whether the next start reads this setting from the file; with unknown arguments, whether the file changed.
         func isFromFile(_ difference: ConfigDifferenceFact) -> Bool {
             arguments.map { !$0.contains(difference.name[...]) }
@@ -58,6 +70,7 @@ package enum ConfigDifferenceDerivation: Derivation {
             self.version = version
             arguments = row.text("platform") == nil ? [] : row.text("arguments")?.split(separator: " ")
             isComplete = row["complete"] == 1
+            fileLimit = row["file_limit"]
             let uptime: Int? = row["uptime"]
             let age: Int? = row["age"]
             isUnchangedSinceStart = uptime.flatMap { uptime in age.flatMap { $0 > uptime.plus(1) ? true : nil } }
@@ -124,8 +137,9 @@ package enum ConfigDifferenceDerivation: Derivation {
             let standard = SettingDefaults.value(of: name, in: subject.version)
             guard let values = written?.values ?? standard.map({ [$0] }) else { return nil }
             // Most values are identical.
-            guard values != [running], SettingText.isComparable(name) else { return nil }
-            guard SettingText.normalized(running, of: name) != SettingText.normalized(values, of: name) else {
+            guard values != [running], subject.isComparable(name, running: running, written: values) else { return nil }
+            let reported = values.map { SettingText.reportedPart(of: $0, name: name, in: subject.version) }
+            guard SettingText.normalized(running, of: name) != SettingText.normalized(reported, of: name) else {
                 return nil
             }
             return ConfigDifferenceFact(

@@ -5,7 +5,9 @@ package import GRDB
 ///
 /// If a file differs from a server that was never changed, the difference is an edit or a command-line option.
 package struct RuntimeChanges {
-    private static let userCommands = ["acl|setuser", "acl|deluser"]
+    /// The commands whose effect only CONFIG REWRITE saves, and those whose effect ACL SAVE does.
+    package static let settingCommands = ["config|set", "module|load", "module|loadex", "module|unload"]
+    package static let userCommands = ["acl|setuser", "acl|deluser"]
 
     /// The commands that have succeeded at least once; servers count subcommands from 7.0 on.
     private let commands: Set<String>
@@ -16,14 +18,14 @@ package struct RuntimeChanges {
         commands = try String.fetchSet(db, sql: sql, arguments: [node])
     }
 
-    package var mayIncludeSettings: Bool { isIncomplete || hasRun(["config", "config|set"]) }
+    package var mayIncludeSettings: Bool { isIncomplete || hasRun(["config"] + Self.settingCommands) }
     package var mayIncludeUsers: Bool { isIncomplete || hasRun(["acl"] + Self.userCommands) }
     /// Whether the accepted passwords may differ from those at the start.
     var mayIncludePasswords: Bool { mayIncludeSettings || mayIncludeUsers || hasRun(["acl|load"]) }
     package var mayIncludeRole: Bool { hasRun(["config|resetstat", "replicaof", "slaveof", "failover"]) }
 
-    /// Whether CONFIG SET has certainly run; the counters don't show whether a CONFIG REWRITE came before or after it.
-    package var includesSettings: Bool { hasRun(["config|set"]) }
+    /// Whether settings or modules were certainly changed; the counters don't show whether CONFIG REWRITE came later.
+    package var includesSettings: Bool { hasRun(Self.settingCommands) }
 
     /// Whether ACL SETUSER or ACL DELUSER has certainly run.
     package var includesUsers: Bool { hasRun(Self.userCommands) }

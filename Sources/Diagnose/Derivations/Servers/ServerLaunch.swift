@@ -67,8 +67,11 @@ struct ServerLaunch: Sendable {
         return !mayHaveChanged && isFileUnchanged ? true : nil
     }
 
+    /// Whether the command line has room for even the shortest option.
+    var mayHaveOptions: Bool { commandLine.mayInclude("dir") }
+
     /// Whether a restart may revert a change at run time, even one that was written to the config file.
     var mayRevertChanges: Bool {
-        (changes.mayIncludeSettings || changes.mayIncludeRole) && commandLine.mayInclude("dir")
+        (changes.mayIncludeSettings || changes.mayIncludeRole) && mayHaveOptions
     }
 }

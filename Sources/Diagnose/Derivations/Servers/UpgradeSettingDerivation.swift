@@ -24,10 +24,12 @@ package enum UpgradeSettingDerivation: Derivation {
             """
         return try db.rows(sql).flatMap { row -> [UpgradeSettingFact] in
             let rules: String = row["rules"]
-            return rules.split(separator: " ").filter { !ACLSyntax.isSupported($0, in: version) }.map { rule in
+            return rules.split(separator: " ").map(String.init).filter {
+                ACLSyntax.acceptance(of: $0, by: version, hasModules: true) == .rejected
+            }.map { rule in
                 UpgradeSettingFact(
                     node: row["node"],
-                    name: String(rule),
+                    name: rule,
                     file: row["file"],
                     line: row["line"],
                     user: row["user"]
@@ -44,9 +46,8 @@ package enum UpgradeSettingDerivation: Derivation {
             """
         return try db.rows(sql).compactMap { row in
             let name: String = row["name"]
-            guard !DirectiveAge.isSupported(name, in: version), FileConversion.formerNames[name] == nil else {
-                return nil
-            }
+            let isConverted = FileConversion.formerNames[name] != nil || name == ClusterBusProtection.setting
+            guard !DirectiveAge.isSupported(name, in: version), !isConverted else { return nil }
             return UpgradeSettingFact(node: row["node"], name: name, file: row["file"], line: row["line"])
         }
     }

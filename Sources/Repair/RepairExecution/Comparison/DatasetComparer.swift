@@ -1,5 +1,5 @@
 import ClusterModel
-import Derivations
+package import Derivations
 package import Examination
 package import Facts
 import Foundation
@@ -19,35 +19,74 @@ package actor DatasetComparer {
     /// The facts for the later scans of the run.
     package private(set) var results: [DatasetComparisonFact] = []
 
-    package init() {}
+    /// What the comparisons that the last call has left out would need.
+    package private(set) var unmetNeeds: [ComparisonNeed] = []
+
+    private var permission = ComparisonPermission()
+    private var offeredNeeds: Set<ComparisonNeed> = []
+
+    /// - Parameter startsServers: false for a dry run.
+    package init(startsServers: Bool) { permission.startsServers = startsServers }
+
+    /// Asks once for each change of settings that a comparison needs, and returns whether any is permitted now.
+    package func requestSettings(confirm: @Sendable ([ComparisonNeed]) -> Bool) -> Bool {
+        let needs = unmetNeeds.filter { offeredNeeds.insert($0).inserted }
+        guard !needs.isEmpty, confirm(needs) else { return false }
+        for case .settings(let node, let names) in needs { permission.settings[node, default: []] += names }
+        return true
+    }
 
     /// Compares the datasets that the examination leaves open, and returns whether there are new results.
     package func compare(in examination: Examination, access: ClusterAccess, progress: @escaping Progress) async -> Bool
     {
+        unmetNeeds = []
         let pairs = examination.copies.uncomparedPairs
         // A sync that the servers have agreed on does not wait, so its backup comes first.
         guard !pairs.isEmpty, !examination.needsUrgentBackup else { return false }
         let connections = RepairConnections(access: access, examination: examination)
         let earlierCount = results.count
         for shard in pairs.grouped(by: \.copy.master) {
-            var reader = DatasetReader(connections: connections, hosts: examination.hosts, progress: progress)
+            var reader = DatasetReader(
+                connections: connections,
+                examination: examination,
+                permission: permission,
+                progress: progress
+            )
             for pair in shard where !Task.isCancelled {
                 progress(Language.current.localized("comparing the data of \(pair.source.node) and \(pair.copy.node)"))
-                let facts = await Self.compare(pair, in: examination, with: &reader)
-                if !Task.isCancelled { results += facts }
+                switch await Self.compare(pair, in: examination, with: &reader) {
+                case .compared(let facts): if !Task.isCancelled { results += facts }
+                case .leftOut(let needs): unmetNeeds = (unmetNeeds + needs).withoutDuplicates
+                }
             }
         }
         await connections.close()
         return results.count > earlierCount
     }
 
-    /// - Returns: one fact for each direction.
+    private enum Outcome {
+        /// One fact for each direction.
+        case compared([DatasetComparisonFact])
+        case leftOut([ComparisonNeed])
+    }
+
     private static func compare(_ pair: DatasetPair, in examination: Examination, with reader: inout DatasetReader)
-        async
-        -> [DatasetComparisonFact]
+        async -> Outcome
     {
-        let relation = await relation(of: pair, with: reader)
-        if case .continued(let continuation) = relation, continuation.isProof { return facts(pair, by: continuation) }
+        var relation = await relation(of: pair, with: reader)
+        if case .continued = relation {
+            for dataset in [pair.source, pair.copy] where reader.needsTrialLoad(dataset) {
+                if let need = await reader.unmetNeed(toRead: dataset) { return .leftOut([need]) }
+                if (try? await reader.keys(of: dataset)) == nil { relation = .unrelated }
+            }
+        }
+        if case .continued(let continuation) = relation, continuation.isProof {
+            return .compared(facts(pair, by: continuation))
+        }
+        let needs = await [reader.unmetNeed(toRead: pair.source), reader.unmetNeed(toRead: pair.copy)].compactMap(
+            \.self
+        )
+        guard needs.isEmpty else { return .leftOut(needs) }
 
         var forward = pair.fact(unprovedContainment(of: pair, in: examination))
         var backward = pair.reversed.fact(unprovedContainment(of: pair.reversed, in: examination))
@@ -62,14 +101,21 @@ package actor DatasetComparer {
             }
             forward.add(difference)
             backward.add(difference.reversed)
-            if difference.isEmpty { return [forward, backward] }
+            if difference.isEmpty { return .compared([forward, backward]) }
             if case .continued(let continuation) = relation {
                 // Few commands may agree by chance, unless the datasets were equal at that point too.
                 let longer = continuation.isInFirst ? pair.source : pair.copy
-                let earlierKeys = try? await reader.keys(inAOFOf: longer, upTo: continuation.position)
+                let earlierKeys: KeyFingerprints?
+                do {
+                    earlierKeys = try await reader.keys(inAOFOf: longer, upTo: continuation.position)
+                } catch let need as ComparisonNeed {
+                    return .leftOut([need])
+                } catch {
+                    earlierKeys = nil
+                }
                 let shorterKeys = continuation.isInFirst ? copyKeys : sourceKeys
                 if earlierKeys?.difference(from: shorterKeys, at: ServerClock.localTime).isEmpty == true {
-                    return facts(pair, by: continuation)
+                    return .compared(facts(pair, by: continuation))
                 }
             }
         } catch {
@@ -80,7 +126,7 @@ package actor DatasetComparer {
             forward.add(missingWrites: onlyInCopy)
             backward.add(missingWrites: onlyInSource)
         }
-        return [forward, backward]
+        return .compared([forward, backward])
     }
 
     /// The relation of the source's AOF to that of the copy.

@@ -1,12 +1,16 @@
 import ClusterModel
+import ConfigFiles
 import Derivations
+import Examination
 import Facts
+import GRDB
 import HostAccess
 import Hosts
 import Keyspace
 import Localization
 import RepairPlanning
 import Rules
+import Samples
 import SavedData
 
 /// Reads the datasets of one shard for a comparison, from running servers and from the files of stopped ones.
@@ -22,21 +26,55 @@ struct DatasetReader {
     private static let logBytes = 32 << 20
 
     private let connections: RepairConnections
-    private let hosts: HostSample
+    private let examination: Examination
+    private let permission: ComparisonPermission
     private let progress: DatasetComparer.Progress
     private var fingerprints: [NodeName: KeyFingerprints] = [:]
 
-    init(connections: RepairConnections, hosts: HostSample, progress: @escaping DatasetComparer.Progress) {
+    private var hosts: HostSample { examination.hosts }
+
+    init(
+        connections: RepairConnections,
+        examination: Examination,
+        permission: ComparisonPermission,
+        progress: @escaping DatasetComparer.Progress
+    ) {
         self.connections = connections
-        self.hosts = hosts
+        self.examination = examination
+        self.permission = permission
         self.progress = progress
+    }
+
+    /// What reading the keys of a dataset needs, and has no permission for.
+    func unmetNeed(toRead copy: DataCopy) async -> ComparisonNeed? {
+        var need: ComparisonNeed?
+        if copy.place == .aof, (try? aofCommand(of: copy, upTo: nil)) != nil {
+            need = .temporaryServer(copy.node)
+        } else if copy.place == .memory, let names = try? await keyDumper(of: copy.node).blockingSettings(),
+            !names.isEmpty
+        {
+            need = .settings(copy.node, names: names)
+        }
+        return need.flatMap { permission.covers($0) ? nil : $0 }
+    }
+
+    private func keyDumper(of node: NodeName) -> KeyDumper {
+        KeyDumper(connections: connections, node: node, permittedSettings: permission.settings[node] ?? [])
     }
 
     // MARK: - Commands
 
-    /// Nil unless the dataset has a readable AOF that records its history.
+    /// Whether only a temporary server can show that a stopped server would load its whole AOF.
+    ///
+    /// A server that is known not to load it is not started.
+    func needsTrialLoad(_ copy: DataCopy) -> Bool {
+        copy.place == .aof && examination.startLosses(of: copy.node) == [.rareTransactions]
+    }
+
+    /// Nil unless the dataset has a readable AOF that records its history; a running server may have skipped a part.
     func log(of copy: DataCopy) async -> Log? {
         guard copy.place == .aof || copy.process?.writesAOF == true, hosts.canAccessHost(of: copy.node),
+            copy.process == nil || examination.startLosses(of: copy.node).isSubset(of: [.rareTransactions]),
             let files = DataFileSet(aofIn: copy.files)
         else { return nil }
         var left = Self.logBytes
@@ -75,9 +113,8 @@ struct DatasetReader {
         if let known = fingerprints[copy.node] { return known }
         var keys = KeyFingerprints()
         if copy.place == .memory {
-            let reader = KeyDumper(connections: connections, node: copy.node, outlastsOutage: false)
             var libraries: [[UInt8]] = []
-            try await reader.read {
+            try await keyDumper(of: copy.node).read {
                 libraries = $0
             } keys: { [progress] batch in
                 for key in batch { try keys.add(key) }
@@ -94,22 +131,36 @@ struct DatasetReader {
     }
 
     /// The keys that a server has after it has loaded an AOF, or only its commands before a position.
+    ///
+    /// - Throws: a `ComparisonNeed` without the permission to start a server.
     func keys(inAOFOf copy: DataCopy, upTo end: AOFCommands.Position?) async throws -> KeyFingerprints {
-        guard let files = DataFileSet(aofIn: copy.files) else { throw ComparisonError.filesNotFound }
+        let command = try aofCommand(of: copy, upTo: end)
+        guard permission.startsServers else { throw ComparisonNeed.temporaryServer(copy.node) }
+        progress(Language.current.localized("loading the AOF of \(copy.node) in a temporary server"))
+        return try await keys(of: copy.node, opening: command)
+    }
+
+    /// The call that has a temporary server load the AOF as the real server would.
+    private func aofCommand(of copy: DataCopy, upTo end: AOFCommands.Position?) throws(ComparisonError) -> ShellCommand
+    {
+        guard let files = DataFileSet(aofIn: copy.files) else { throw .filesNotFound }
         // The temporary server would count against the memory limit of the real one.
-        guard hosts.allContainers.isEmpty else { throw ComparisonError.inContainer }
+        guard hosts.allContainers.isEmpty else { throw .inContainer }
+        let hasNoFile = examination.sample.nodes.first { $0.name == copy.node }?.info?["config_file"] == ""
+        guard let lines = hosts.config(of: copy.node)?.linesForLoading ?? (hasNoFile ? Secret("") : nil),
+            let user = hosts.user(of: copy.node)
+        else { throw .unknownStart }
         let parts = files.parts.enumerated().map { index, part -> (path: String, bytes: Int?) in
             guard let end, index >= end.file else { return (part.path, nil) }
             return (part.path, index == end.file ? end.offset : 0)
         }
-        let command = ShellCommand.openAOF(
+        return ShellCommand.openAOF(
             [files.manifest].compactMap { $0.map { ($0.path, nil) } } + parts,
             bytes: files.parts.reduce(0) { $0.plus($1.bytes ?? 0) },
-            config: files.config,
-            with: hosts.executable(of: copy.node) ?? SavedBackup.defaultExecutable
+            config: files.config + ShellCommand.failOnErrorsLine,
+            with: hosts.executable(of: copy.node) ?? SavedBackup.defaultExecutable,
+            like: (user, lines)
         )
-        progress(Language.current.localized("loading the AOF of \(copy.node) in a temporary server"))
-        return try await keys(of: copy.node, opening: command)
     }
 
     private func keys(of node: NodeName, opening command: ShellCommand) async throws -> KeyFingerprints {
@@ -127,5 +178,14 @@ struct DatasetReader {
         }
         keys.add(libraries: reader.libraries)
         return keys
+    }
+}
+
+extension Examination {
+    /// Why a start of the server might not load all its writes; all causes if the facts can't be read.
+    fileprivate func startLosses(of node: NodeName) -> Set<StartLoss> {
+        let sql = "SELECT cause FROM lossy_start WHERE node = ?"
+        let causes = try? store.read { try String.fetchAll($0, sql: sql, arguments: [node]) }
+        return causes.map { Set($0.compactMap(StartLoss.init)) } ?? [.transactions, .preload]
     }
 }

@@ -15,8 +15,10 @@ struct KeyDumper {
     let node: NodeName
     /// Renewed while the keys are read.
     var pause: WritePause?
-    /// Whether the reading must go on if the node's cluster goes down meanwhile; that needs CONFIG SET for each batch.
-    var outlastsOutage = true
+    /// The only settings that may be changed; nil for a backup, which must go on even if an outage begins meanwhile.
+    var permittedSettings: [String]?
+
+    private var outlastsOutage: Bool { permittedSettings == nil }
 
     /// - Throws: `RepairError`, and what the closures throw.
     func read(libraries receiveLibraries: ([[UInt8]]) throws -> Void, keys receive: ([DumpedKey]) throws -> Void)
@@ -24,7 +26,7 @@ struct KeyDumper {
     {
         let clusterInfo = try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup)
         let isInCluster = clusterInfo.error == nil
-        let (before, after) = try await readAccessCommands(clusterInfo: isInCluster ? clusterInfo : nil)
+        let (before, after) = try await readAccessCommands(isInCluster: isInCluster)
         // A node serves the keys of a slot that it imports only after ASKING.
         let asking = isInCluster ? [RESPCommand("ASKING")] : []
         let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
@@ -99,17 +101,31 @@ struct KeyDumper {
         }
     }
 
+    /// The settings that make the node refuse reads now; they are switched on for each batch.
+    func blockingSettings() async throws(RepairError) -> [String] {
+        let clusterInfo = try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup)
+        var names: [String] = []
+        let link = try await connections.info("replication", of: node, lane: .backup)["master_link_status"]
+        if outlastsOutage || link == "down" { names.append("replica-serve-stale-data") }
+        if clusterInfo.error == nil, outlastsOutage || InfoText(clusterInfo.string ?? "")["cluster_state"] != "ok" {
+            names.append("cluster-allow-reads-when-down")
+        }
+        var blocking: [String] = []
+        for name in names {
+            let reply = try await connections.send(RESPCommand("CONFIG", "GET", .text(name)), to: node, lane: .backup)
+            if reply[name]?.string == "no" { blocking.append(name) }
+        }
+        return blocking
+    }
+
     /// Commands that make a node serve reads while its link or its cluster is down, and commands that revert them.
-    private func readAccessCommands(clusterInfo: RESPValue?) async throws(RepairError) -> (
+    private func readAccessCommands(isInCluster: Bool) async throws(RepairError) -> (
         before: [RESPCommand], after: [RESPCommand]
     ) {
         var before: [RESPCommand] = []
         var after: [RESPCommand] = []
-        var settings = ["replica-serve-stale-data"]
-        if let clusterInfo {
+        if isInCluster {
             before.append(RESPCommand("READONLY"))
-            let isUp = InfoText(clusterInfo.string ?? "")["cluster_state"] == "ok"
-            if outlastsOutage || !isUp { settings.append("cluster-allow-reads-when-down") }
             var hidden = 0
             do {
                 hidden = try await connections.hiddenKeyCount(at: node, lane: .backup)
@@ -120,9 +136,7 @@ struct KeyDumper {
                 throw .backup(.hiddenKeys(node, count: hidden))
             }
         }
-        for name in settings {
-            let reply = try await connections.send(RESPCommand("CONFIG", "GET", .text(name)), to: node, lane: .backup)
-            guard reply[name]?.string == "no" else { continue }
+        for name in try await blockingSettings() where permittedSettings?.contains(name) != false {
             before.append(RESPCommand("CONFIG", "SET", .text(name), "yes"))
             after.append(RESPCommand("CONFIG", "SET", .text(name), "no"))
         }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import HostAccess
 import Platform
@@ -63,22 +64,36 @@ struct ShellCommand: ShellCall {
     /// Opens the dataset in such a directory as an RDB file, for `readRDB` in the same shell.
     ///
     /// - Parameter executable: the server that converts an AOF; it runs on a copy of the files, without a TCP port.
-    static func openRDB(in directory: String, with executable: String) -> ShellCommand {
-        ShellCommand("r_open_rdb", "r_find_rdb", directory, executable)
+    ///   Without one, an AOF fails with ``needsServerMessage``.
+    static func openRDB(in directory: String, with executable: String?) -> ShellCommand {
+        ShellCommand("r_open_rdb", "r_find_rdb", directory, executable ?? "")
     }
+
+    static let needsServerMessage = "an AOF needs a server"
 
     /// Opens the RDB file of a stopped server for `readRDB`.
     static func openRDB(file: String) -> ShellCommand { ShellCommand("r_open_rdb", "r_real_path", file) }
 
-    /// Opens the dataset of a server's AOF for `readRDB`; the executable runs on a copy, as the owner of the files.
+    /// Opens the dataset of an AOF for `readRDB`; the executable runs on a copy.
     ///
-    /// - Parameter files: each with the number of bytes to load; nil for all.
-    static func openAOF(_ files: [(path: String, bytes: Int?)], bytes: Int, config: String, with executable: String)
-        -> ShellCommand
-    {
+    /// - Parameters:
+    ///   - files: each with the number of bytes to load; nil for all.
+    ///   - server: the user and further config lines of the server that would load the files. Without it, the
+    ///     executable runs as the owner of the files.
+    static func openAOF(
+        _ files: [(path: String, bytes: Int?)],
+        bytes: Int,
+        config: String,
+        with executable: String,
+        like server: (user: String, lines: Secret)? = nil
+    ) -> ShellCommand {
         let list = files.flatMap { [$0.path, $0.bytes.map(String.init) ?? ""] }
-        return ShellCommand("r_open_rdb", "r_load_aof", executable, String(bytes / 1024), config, more: list)
+        let arguments = [String(bytes / 1024), config, server?.user ?? "", server?.lines.reveal() ?? ""]
+        return ShellCommand("r_open_rdb", "r_load_aof", executable, more: arguments + list)
     }
+
+    /// With this line in its config, `openAOF` fails if the server has skipped a command.
+    static let failOnErrorsLine = "# fail on errors\n"
 
     /// Prints the size of a file on one line, and then at most `count` bytes at its end.
     static func readEnd(of file: String, count: Int) -> ShellCommand { ShellCommand("r_read_end", file, "\(count)") }

@@ -329,10 +329,11 @@ r_save() (
     echo "$here"
 )
 
-# r_convert SERVER [USER]
+# r_convert SERVER [USER [LINES]]
 # Has a server load the files in the directory `work/data`, and prints the path of an RDB file with their dataset. The
 # server is killed once it uses more memory than the host has left. A server skips the commands that it rejects; the
-# comment "# fail on errors" in the config file makes that a failure.
+# comment "# fail on errors" in the config file makes that a failure. LINES are further config lines, which may be
+# confidential, and so reach the server only through a pipe.
 r_convert() (
     trap 'kill -9 $pid 2>/dev/null; rm -rf "$work"' EXIT
     trap 'exit 1' HUP INT PIPE TERM
@@ -341,11 +342,11 @@ r_convert() (
     # An AOF does not record how many databases its server had, and each costs up to 6 kB of memory.
     for databases in 1024 32768 1048576; do
         : >"$log"
-        (
+        { cat ../redis.conf && printf %s "$3"; } | (
             echo 1000 >/proc/self/oom_score_adj
             r_exec "$2" "$1" - --port 0 --unixsocket socket --databases $databases --dbfilename converted.rdb \
                 --save 86400 1
-        ) <../redis.conf >>"$log" 2>&1 &
+        ) >>"$log" 2>&1 &
         pid=$! stopped=
         while kill -0 $pid 2>/dev/null; do
             if grep -q 'Error trying to save' "$log"; then
@@ -366,7 +367,9 @@ r_convert() (
         grep -qE 'DB index is out of range|more than [0-9]+ databases' "$log" || break
         rm -f converted.rdb
     done
-    [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . "$log" | tail -n 3 | tr '\n' ' ')"
+    # Quoted lines, quoted command names and the messages of modules may be confidential.
+    [ -f converted.rdb ] || r_fail "$1 failed to load the files: $(grep . "$log" | grep -vE '>>>| <[^ ]*> ' | tail -n 3 |
+        sed "s/ '.*'/ .../" | tr '\n' ' ')"
     if grep -q '^# fail on errors' ../redis.conf && grep -q 'error to its AOF-loading-client' "$log"; then
         r_fail "$1 has rejected some of its commands"
     fi
@@ -374,19 +377,24 @@ r_convert() (
     echo "$(pwd -P)/converted.rdb"
 )
 
-# r_load_aof SERVER KIB CONFIG [FILE BYTES]...
-# Like `r_convert`, for copies of a server's own files, or of their first BYTES. An AOF can hold any command, so the
-# server runs as the owner of the first file.
+# r_load_aof SERVER KIB CONFIG USER LINES [FILE BYTES]...
+# Like `r_convert`, for copies of files, or of their first BYTES. An AOF can hold any command, and LINES can load any
+# module, so the server runs as USER. If that is empty or root, it runs as the owner of the first file.
 r_load_aof() (
-    server=$1 size=$2 config=$3 && shift 3
+    server=$1 size=$2 config=$3 user=$4 lines=$5 && shift 5
     owner=$(r_open "$1" && stat -L -c %u /proc/self/fd/3) || r_fail "$owner"
+    if [ -n "$user" ]; then
+        uid=$(id -u "$user" 2>/dev/null) || uid=$user
+        case $(id -u) in 0 | "$uid") ;; *) r_fail "only root and $user can load the AOF as the server would. Add --sudo" ;; esac
+        [ "$uid" = 0 ] || owner=$uid
+    fi
     # The RDB file needs at most as much space again.
     cd "$work" && r_require_room $((2 * size))
     mkdir data data/aof && cd data && printf %s "$config" >redis.conf || exit
     while [ $# -gt 0 ]; do
         r_copy "$1" "$2" && shift 2 || exit
     done
-    r_convert "$server" "$owner"
+    r_convert "$server" "$owner" "$lines"
 )
 
 # r_real_path PATH
@@ -396,7 +404,7 @@ r_real_path() (
 )
 
 # r_find_rdb DIRECTORY SERVER
-# Prints the path of an RDB file with the dataset of a backup. SERVER converts an AOF.
+# Prints the path of an RDB file with the dataset of a backup. SERVER converts an AOF, unless it is empty.
 r_find_rdb() (
     r_enter "$1/."
     # A server may run with the config file of this directory.
@@ -408,6 +416,7 @@ r_find_rdb() (
     name=$(sed -n 's/^dbfilename "\(.*\)"$/\1/p' redis.conf) || exit
     if [ -z "$name" ] && [ -f dump.rdb ] && ! grep -q '^appendonly yes' redis.conf; then name=dump.rdb; fi
     if [ -z "$name" ]; then
+        [ -n "$2" ] || r_fail "an AOF needs a server"
         mkdir "$work/data" && cp -R ./* "$work/data" && r_convert "$2"
     else
         r_open "$name" && echo "$here/$name"

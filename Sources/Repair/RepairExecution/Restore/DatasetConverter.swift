@@ -14,6 +14,11 @@ import SavedData
 ///
 /// An AOF consists of commands, which must not run on the target. A temporary server without a TCP port loads a copy.
 package struct DatasetConverter: Sendable {
+    /// Thrown in a dry run by a source that needs a temporary server.
+    package struct NeedsServer: Error {}
+
+    /// False for a dry run.
+    package var startsServers = true
     private let access: ClusterAccess
     private let namedServer: String?
     private let localServer: String
@@ -55,7 +60,7 @@ package struct DatasetConverter: Sendable {
         }
         let directory = "/" + location[separator.upperBound...]
         return try await file(
-            opening: .openRDB(in: directory, with: namedServer ?? SavedBackup.defaultExecutable),
+            opening: .openRDB(in: directory, with: startsServers ? namedServer ?? SavedBackup.defaultExecutable : nil),
             in: RepairShell(access: hosts, node: node, routes: access.routes),
             named: location
         )
@@ -66,7 +71,7 @@ package struct DatasetConverter: Sendable {
         case truncatedEnd, rejectedCommands
 
         fileprivate var forbiddingLine: String {
-            self == .truncatedEnd ? "aof-load-truncated no\n" : "# fail on errors\n"
+            self == .truncatedEnd ? "aof-load-truncated no\n" : ShellCommand.failOnErrorsLine
         }
         fileprivate var message: String { self == .truncatedEnd ? "Unexpected end of file" : "has rejected some" }
     }
@@ -75,6 +80,7 @@ package struct DatasetConverter: Sendable {
     func convert(_ aof: SavedAOF, named name: String, accepting losses: [Loss] = []) async throws -> (
         file: RDBFile, losses: [Loss]
     ) {
+        guard startsServers else { throw NeedsServer() }
         let directory = FileManager.default.currentDirectoryPath
         let paths = ((aof.hasManifest ? [aof.path] : []) + aof.parts).map { FilePath.absolute($0, in: directory) }
         let forbidden = Loss.allCases.filter { !losses.contains($0) }
@@ -102,6 +108,7 @@ package struct DatasetConverter: Sendable {
             return try await RDBFile(opening: command, in: shell)
         } catch let error as ShellError {
             let reason = "\(error)".trimmingCharacters(in: .whitespaces)
+            if reason.hasSuffix(ShellCommand.needsServerMessage) { throw NeedsServer() }
             let hint = language.localized("For an AOF, use --server to name a binary of the version that wrote it.")
             throw JournalError(language.sentences([language.localized("\(name) can't be read: \(reason)."), hint]))
         } catch  where !(error is JournalError || error is CancellationError) {

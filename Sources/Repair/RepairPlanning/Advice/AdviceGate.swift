@@ -198,6 +198,9 @@ struct AdviceGate {
         if rewrite == .rewriteConfig, !examination.commandLinePasswords(of: node).isEmpty {
             return .commandLinePassword
         }
+        if rewrite == .rewriteConfig, let name = examination.settingHarmedByRewrite(on: node) {
+            return .harmedSetting(name)
+        }
         // Without other changes, replacing the file's values is the purpose of the step.
         if entries.isEmpty { return nil }
         return files.objection(

@@ -12,14 +12,16 @@ import Samples
 extension RepairPlan {
     /// Keeps the passwords of each server's command line out of its config file; a part of ``PlanReview``.
     ///
-    /// A rewrite that would save such a password under another name is replaced with advice.
+    /// A rewrite that would save such a password under another name is replaced with advice. rcdoctor also writes the
+    /// entries itself if the server would save a setting wrongly.
     mutating func omitCommandLinePasswords(in examination: Examination, files: ConfigEdits) {
         var kept: [RepairStep] = []
         for var step in steps {
             let isChosen = step.parameters.fileRewrite?.savesPasswords == true
-            guard step.action == .rewriteConfig, !isChosen,
-                case let omitted = passwordsToOmit(from: step, after: kept, in: examination), !omitted.isEmpty
-            else {
+            let isRewrite = step.action == .rewriteConfig
+            let omitted = isRewrite && !isChosen ? passwordsToOmit(from: step, after: kept, in: examination) : []
+            let mayEdit = isRewrite && files.hasReadFile(of: step.node, for: step.action)
+            guard !omitted.isEmpty || mayEdit && examination.settingHarmedByRewrite(on: step.node) != nil else {
                 kept.append(step)
                 continue
             }

@@ -8,7 +8,8 @@ import Examination
 /// No plan is shown or run without this review. It uses only the examination, and refuses a step for these reasons:
 /// 1. The step rewrites a config file that its server does not have, or that its container would lose.
 /// 2. The scan shows that the server would reject the command, which is disabled or denied to rcdoctor's user.
-/// 3. The step rewrites a file, and would erase edits that the server has not loaded, or expose a password.
+/// 3. The step rewrites a file, and would erase edits that the server has not loaded, expose a password, or save
+///    an option that is meant for one start.
 /// 4. The ``Gate`` refuses the step, in the state that the earlier steps of the plan will leave.
 ///
 /// For the first three reasons, a rewrite is removed alone, because the running values can still change. As an
@@ -43,6 +44,7 @@ struct PlanReview {
         rewrites.replaceRewritesWithoutFile(in: &plan)
         replaceCommandsThatServersReject()
         if plan.steps.contains(where: \.action.rewritesFile), let files = gate.state.facts.files {
+            refusals += rewrites.replaceHarmfulRewrites(in: &plan, files: files)
             endangeredEdits = rewrites.replaceRewritesThatEraseEdits(in: &plan, files: files)
             plan.omitCommandLinePasswords(in: examination, files: files)
         }

@@ -51,6 +51,22 @@ struct RewriteReview {
         plan.steps.removeAll { $0.action == .rewriteConfig && nodes.contains($0.node) }
     }
 
+    /// Replaces a harmful rewrite with advice, if rcdoctor can't edit the file instead.
+    ///
+    /// - Returns: why rewrites were removed.
+    func replaceHarmfulRewrites(in plan: inout RepairPlan, files: ConfigEdits) -> [GateRefusal] {
+        let unread = plan.steps.filter {
+            $0.action == .rewriteConfig && !files.hasReadFile(of: $0.node, for: $0.action)
+        }
+        return unread.grouped(by: \.node).compactMap(\.first).compactMap { step in
+            guard let name = examination.settingHarmedByRewrite(on: step.node) else { return nil }
+            let refusal = GateRefusal.oneTimeOption(step.node, setting: name)
+            plan.steps.removeAll { $0.isSameWork(as: step) }
+            plan.advice.append(RepairPlan.Advice(about: step, text: refusal.text(in: examination.language)))
+            return refusal
+        }
+    }
+
     private func runsWithoutConfigFile(_ node: NodeName) -> Bool {
         guard let path = examination.member(node)?.info?["config_file"] else { return false }
         return path.isEmpty

@@ -23,6 +23,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     case password(PasswordRequest)
     /// Changes and persists a setting on all servers.
     case set(SettingRequest)
+    /// Writes the running settings and users of these servers to their files.
+    case persist(NodeSelection)
     /// Adds and removes nodes, and moves slots.
     case rebalance(RebalanceRequest)
     /// Undoes a repair, or a change of a setting or a password.
@@ -32,7 +34,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isHandover: Bool {
         switch self {
         case .drain, .drainForUpgrade, .spread, .failover, .failback: true
-        case .release, .password, .set, .rebalance, .undo: false
+        case .release, .password, .set, .persist, .rebalance, .undo: false
         }
     }
 
@@ -40,7 +42,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package var isUndo: Bool {
         switch self {
         case .failback, .undo: true
-        case .drain, .drainForUpgrade, .release, .spread, .failover, .password, .set, .rebalance: false
+        case .drain, .drainForUpgrade, .release, .spread, .failover, .password, .set, .persist, .rebalance: false
         }
     }
 
@@ -69,12 +71,16 @@ package enum Maintenance: Sendable, Hashable, Codable {
         case .failover, .failback: "failover"
         case .password: "password"
         case .set: "set"
+        case .persist: "persist"
         case .rebalance: "rebalance"
         case .undo: "fix"
         }
     }
 
-    /// The nodes to drain or to promote; a subcommand with such a list takes only one target.
+    /// Whether the subcommand takes a list of nodes, and therefore only one target.
+    var takesOneTarget: Bool { if case .persist = self { true } else { namedNodes != nil } }
+
+    /// The nodes to drain or to promote.
     package var namedNodes: [NodeName]? {
         switch self {
         case .drain(let selection), .drainForUpgrade(let selection), .failover(let selection),
@@ -88,7 +94,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     /// The arguments that follow the targets, not quoted.
     var arguments: [String] {
         switch self {
-        case .drain(let selection), .failover(let selection): [selection.names.joined(separator: ",")]
+        case .drain(let selection), .failover(let selection), .persist(let selection):
+            [selection.names.joined(separator: ",")]
         case .drainForUpgrade(let selection): Self.drain(selection).arguments + ["--for-upgrade"]
         case .release(let selection): Self.drain(selection).arguments + ["--release"]
         case .spread: []
@@ -117,6 +124,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
             plan = try handovers(in: examination, endsOutage: goal.master != nil)
         case .password(let request): plan = try PasswordPlanner(request, in: examination).plan()
         case .set(let request): plan = try SettingPlanner(request, in: examination).plan()
+        case .persist(let selection):
+            plan = RepairPlan(maintenance: self, steps: try PersistPlanner(examination).steps(for: selection))
         case .rebalance(let request):
             plan = RepairPlan(
                 maintenance: self,

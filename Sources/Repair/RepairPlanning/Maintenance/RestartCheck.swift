@@ -17,15 +17,15 @@ struct RestartCheck {
         "appendonly", "appendfsync", "save", "dbfilename", "stop-writes-on-bgsave-error", "maxmemory",
         "maxmemory-policy",
         "replica-ignore-maxmemory", "min-replicas-to-write", "min-replicas-max-lag", "replica-priority",
-        "cluster-replica-no-failover", "protected-mode", "tls-auth-clients",
+        "cluster-replica-no-failover", "protected-mode", "tls-auth-clients", "maxclients", "bind",
     ]
 
     private(set) var reasons: [any Refusal] = []
     private(set) var notes: [String] = []
     /// Whether the running credentials are among the reasons, which a repair may correct.
     private(set) var hasRefusedLink = false
-    /// Whether a reason could be ruled out by reading a file.
-    private(set) var hasUnverifiedFile = false
+    /// The servers with changes that their unread files may lack.
+    private(set) var unverifiedNodes: [NodeName] = []
 
     private let examination: Examination
     private let files: ConfigEdits
@@ -51,13 +51,14 @@ struct RestartCheck {
         }
         reasons = findings.map(\.obstacle)
         let withoutRole = try select(Self.withoutRole)
+        for server in running { try checkLines(of: server.name) }
         for server in running where !server.isSentinel {
             let changes = try examination.store.read { try RuntimeChanges(of: server.name, in: $0) }
             if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
             let savedParts = saved[server.name, default: []]
             checkUsers(of: server, changes: changes, areSaved: savedParts.contains(.users))
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
-                try checkUnreadFile(
+                checkUnreadFile(
                     of: server,
                     mayHaveUnsavedChanges: changes.includesSettings && !savedParts.contains(.settings)
                 )
@@ -113,7 +114,7 @@ struct RestartCheck {
         }
     }
 
-    private mutating func checkUnreadFile(of server: NodeSample, mayHaveUnsavedChanges: Bool) throws {
+    private mutating func checkUnreadFile(of server: NodeSample, mayHaveUnsavedChanges: Bool) {
         let node = server.name
         // A start script may pass any setting.
         let getsPassword = examination.hosts.containers[node].map {
@@ -121,7 +122,7 @@ struct RestartCheck {
         }
         if examination.startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
             reasons.append(ServiceObstacle.unreadConfigFile(node))
-        } else if mayHaveUnsavedChanges, examination.hosts.containers[node] == nil, try !matchesUnchangedPeer(server) {
+        } else if mayHaveUnsavedChanges, examination.hosts.containers[node] == nil {
             refuseUnread(.unsavedSettings(node), on: node, savingBy: .rewriteConfig)
         } else if mayHaveUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
             refuseUnread(.unsavedMasterauth(node), on: node, savingBy: .rewriteConfig)
@@ -137,16 +138,30 @@ struct RestartCheck {
         }
     }
 
-    /// Whether a server that has run no CONFIG SET has the same protective settings, which then come from the files.
-    private func matchesUnchangedPeer(_ server: NodeSample) throws -> Bool {
-        guard let config = server.config else { return false }
-        return try examination.servers.contains { peer in
-            guard Self.protectiveSettings.allSatisfy({ peer.config?[$0]?.text == config[$0]?.text }) else {
-                return false
+    /// A new line that is not known to work is a reason; whatever else leaves the restart open is a note.
+    private mutating func checkLines(of node: NodeName) throws {
+        let sql = "SELECT DISTINCT * FROM outlook WHERE question = 'restart' AND subject = ?1 AND node = ?1"
+        let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
+        let gaps = Dictionary(grouping: rows) { OutlookGap(rawValue: $0["gap"] ?? "") }
+        let isContainer = examination.hosts.containers[node] != nil
+        for row in gaps[.unverifiedLine] ?? [] {
+            guard let doubt = StartupDoubt(rawValue: row["detail"]) else { continue }
+            let obstacle = RestartObstacle.unverifiedLine(node, doubt, place: row["value"], setting: row["setting"])
+            // The start script of a container may write the file anew.
+            if row["mitigated"] || isContainer {
+                notes.append(obstacle.text(in: language))
+            } else {
+                reasons.append(obstacle)
             }
-            let vault = examination.vault
-            guard vault[peer.name, "requirepass"] == vault[server.name, "requirepass"] else { return false }
-            return try !examination.store.read { try RuntimeChanges(of: peer.name, in: $0) }.mayIncludeSettings
+        }
+        if isContainer {
+            notes.append(
+                language.localized("\(node) runs in a container, so its next start depends on its image and volumes.")
+            )
+        } else if gaps[.binaryReplaced] != nil {
+            notes.append(
+                language.localized("The binary of \(node) has changed. Its files were checked for the running version.")
+            )
         }
     }
 
@@ -155,8 +170,7 @@ struct RestartCheck {
         // Unlike `files`, this table covers included files.
         let sql = "SELECT name, running, file FROM config_difference WHERE node = ? AND NOT secret ORDER BY name"
         let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
-            // bind protects too, but differs between peers.
-            .filter { Self.protectiveSettings.union(["bind"]).contains($0["name"]) }
+            .filter { Self.protectiveSettings.contains($0["name"]) }
         let names: [String] = rows.map { $0["name"] }
         guard !names.isEmpty else { return [] }
         let change = RestartChange.protectiveSettings(node, names: names)
@@ -200,11 +214,11 @@ struct RestartCheck {
             && files.objection(to: action, on: node, permitting: rewrite) == nil
     }
 
-    /// Saving an unread file would not change the answer, so the operator is asked for access to it instead.
+    /// A rewrite by the operator leaves no trace that rcdoctor could see, so the next step is `rcdoctor persist`.
     private mutating func refuseUnread(_ change: RestartChange, on node: NodeName, savingBy action: Action) {
         guard examination.canSave(by: action, on: node) else { return refuse(change, on: node, savingBy: action) }
         reasons.append(RestartObstacle.unverified(change))
-        hasUnverifiedFile = true
+        if !unverifiedNodes.contains(node) { unverifiedNodes.append(node) }
     }
 
     /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
@@ -220,10 +234,16 @@ struct RestartCheck {
         // A rule reports the passwords.
         let entries = files.differingEntries(of: node, for: .rewriteConfig)
             .compactMap(\.settingName).filter { !(["masterauth", "requirepass"] + reported).contains($0) }
-        let sql =
-            "SELECT setting FROM outlook WHERE question = 'restart' AND subject = ?1 AND node = ?1 AND setting NOT NULL"
-        let harmful = try examination.store.read { try String.fetchSet($0, sql: sql, arguments: [node]) }
-        let vital = entries.filter(harmful.contains)
+        let sql = """
+            SELECT setting, gap FROM outlook WHERE question = 'restart' AND subject = ?1 AND node = ?1 AND setting NOT NULL
+                AND gap IS NOT '\(OutlookGap.unverifiedLine.rawValue)'
+            """
+        let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
+        // The simulation also compares settings whose default the comparison of files lacks.
+        let vital = rows.filter {
+            entries.contains($0["setting"]) || $0["gap"] as String? == OutlookGap.untestedSetting.rawValue
+        }
+        .map { $0["setting"] as String }.withoutDuplicates.filter { !reported.contains($0) }
         let names = (vital.isEmpty ? entries : vital).sorted()
         let change = RestartChange.settings(node, names: names)
         if !vital.isEmpty {

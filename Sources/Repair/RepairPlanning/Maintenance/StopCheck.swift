@@ -77,7 +77,7 @@ package struct StopCheck {
             reasons += restart.reasons
             notes += restart.notes
             hasRefusedLink = restart.hasRefusedLink
-            if restart.hasUnverifiedFile { next = checkWithFiles }
+            if !restart.unverifiedNodes.isEmpty { next = saving(restart.unverifiedNodes) ?? checkWithFiles }
         }
         checkNodesConfFiles()
         checkMasters()
@@ -95,6 +95,28 @@ package struct StopCheck {
             default: true
             }
         }
+    }
+
+    /// The command that saves the running configuration; nil if a later check could not tell that it has run.
+    private func saving(_ nodes: [NodeName]) -> NextStep? {
+        guard nodes.compactMap(examination.member).allSatisfy(\.canProveSave),
+            nodes.allSatisfy({ examination.settingHarmedByRewrite(on: $0) == nil })
+        else { return nil }
+        let line = examination.sample.commandLine
+        let lead = language.localized("If the running values are correct, save them, then run ok-to-stop again.")
+        let alternative = line.optionForMoreFiles.map {
+            language.localized("To compare the servers with their files instead, add \($0) to ok-to-stop.")
+        }
+        let request = RepairRequest(maintenance: .persist(NodeSelection(nodes: nodes)))
+        return NextStep(
+            language.sentences([lead, alternative ?? ""]),
+            command: request.command(
+                for: examination.targets,
+                connection: line,
+                applies: true,
+                options: line.scopeOptions
+            )
+        )
     }
 
     /// The same check with access to the files; nil if no option gives that access.

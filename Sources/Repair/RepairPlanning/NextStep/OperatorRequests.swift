@@ -290,10 +290,9 @@ struct OperatorRequests {
     private func remove(_ obstacle: Finding, from member: Member) -> NextStep {
         var step = examination.manualStep(for: obstacle)
         if let warning = wipeWarning(for: member) { step.text = warning + "\n" + step.text }
-        guard var plan = forcedPlan(for: member), plan.steps.contains(where: { $0.hostOperation != nil }) else {
-            return step
-        }
-        if obstacle.rule.breaks.contains("startup") {
+        var plan = forcedPlan(for: member) ?? RepairPlan()
+        guard obstacle.isAboutLoading || plan.steps.contains(where: { $0.hostOperation != nil }) else { return step }
+        if obstacle.rule.breaks.contains("startup") || obstacle.isAboutLoading {
             // This finding clears once its cause is removed, unlike a finding from the log.
             plan = RepairPlan()
         } else {

@@ -95,7 +95,7 @@ package struct RepairStep: Sendable, Hashable {
     ///
     /// A promotion in an outage has that risk too, but the outage is worse.
     package var isUnsafeUnlessSaved: Bool {
-        if parameters.handover != nil || ordering.passwordStage != nil { return true }
+        if parameters.handover != nil || ordering.passwordStage != nil || origin == .request(.persist) { return true }
         if case .switchOver = action { return origin.isRequest }
         // The next start would load a file that the server no longer updates.
         return [.set("appendonly", .text("no")), .set("save", .text(""))].contains(action)

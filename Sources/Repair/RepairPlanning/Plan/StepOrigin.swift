@@ -7,6 +7,7 @@ package enum StepOrigin: Sendable, Hashable {
         case spread = "--spread"
         case failover
         case set
+        case persist
         case rebalance
         /// The step saves the keys that other steps have migrated.
         case save

@@ -29,7 +29,10 @@ enum Startup {
     ///   - ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
     init(of node: NodeName, replacedBy successor: NodeName? = nil, ignoresFindings: Bool, in examination: Examination) {
         let master = successor ?? examination.copies[node].master
-        if !ignoresFindings, let obstacle = Self.obstacle(toStarting: node, in: examination) {
+        let loss = examination.diagnosis.blockers.first {
+            $0.blocks(.start) && $0.nodes.contains(node) && $0.isAboutLoading
+        }
+        if let obstacle = ignoresFindings ? loss : Self.obstacle(toStarting: node, in: examination) {
             self = .blocked(obstacle)
         } else if let server = Self.startCommand(of: node, in: examination, copies: examination.copies) {
             let edits = Self.roleEdits(of: node, following: master, in: examination)
@@ -235,6 +238,11 @@ enum Startup {
             isSentinel: examination.isSentinel(node) ? true : nil
         )
     }
+}
+
+extension Finding {
+    /// Whether the server's present files would make it start without some of its data, which no error would reveal.
+    var isAboutLoading: Bool { rule.obstacles.contains(OutlookObstacle.dataNotLoaded.rawValue) }
 }
 
 extension DataCopy {

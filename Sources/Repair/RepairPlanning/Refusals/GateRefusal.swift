@@ -15,6 +15,7 @@ package enum GateRefusal: Refusal {
     case incompatibleFormat(writer: NodeName, reader: NodeName, rdbVersion: Int)
     case wrongSavedRole(NodeName, correction: FileStep)
     case exposedSecret
+    case oneTimeOption(NodeName, setting: String)
     case refusedCommand(NodeName, name: String)
     case secondMaster(NodeName, master: NodeName)
     case writableAfterDemotion(NodeName)
@@ -82,6 +83,13 @@ package enum GateRefusal: Refusal {
         case .wrongSavedRole(let node, let correction):
             language.localized(
                 "Before you start \(node), correct its role in \(correction.file) (\(correction.summary))."
+            )
+        case .oneTimeOption(let node, let setting):
+            language.localized(
+                """
+                CONFIG REWRITE would save \(setting) on \(node), so that each start replaces the data. With access to \
+                the host (--ssh), rcdoctor edits the config file instead.
+                """
             )
         case .refusedCommand(let node, let name):
             language.localized("\(node) refuses the command \(name).")

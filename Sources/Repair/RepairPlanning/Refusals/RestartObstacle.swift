@@ -1,5 +1,6 @@
 import ClusterModel
 import Diagnosis
+import Facts
 import Localization
 import UserText
 
@@ -14,6 +15,7 @@ enum RestartObstacle: Refusal {
     /// `advice` has the commands that save the configuration, or notes on why there are none.
     case needsSaving(RestartChange, advice: [Instruction])
     case unverified(RestartChange)
+    case unverifiedLine(NodeName, StartupDoubt, place: String, setting: String?)
 
     func text(in language: Language) -> String {
         switch self {
@@ -47,6 +49,9 @@ enum RestartObstacle: Refusal {
                 "rcdoctor has not read the files, and can't tell whether they have the changes."
             )
             return language.sentences([change.text(in: language), doubt])
+        case .unverifiedLine(let node, let doubt, let place, let setting):
+            let reason = doubt.text(at: place, setting: setting, in: language)
+            return language.localized("rcdoctor can't tell whether \(node) would start again: \(reason).")
         case .needsSaving(let change, let advice):
             let commands = advice.flatMap(\.commands)
             let lead = commands.isEmpty ? [] : [language.localized("If the running values are correct, save them:")]

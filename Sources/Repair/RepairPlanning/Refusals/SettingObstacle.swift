@@ -27,6 +27,7 @@ package enum SettingObstacle: Refusal, Equatable {
     case tooFewReplicas(NodeName, count: Int)
     case shortNodeTimeout(leastMilliseconds: Int)
     case tooManyConnections(NodeName, leastLimit: Int)
+    case noLastingFile(NodeName)
     case unfinishedAOF(NodeName)
     case includedFile(NodeName, setting: String, path: String)
     case wouldLoadOldAOF(NodeName)
@@ -128,6 +129,8 @@ package enum SettingObstacle: Refusal, Equatable {
             )
         case .tooManyConnections(let node, let least):
             language.localized("\(node) would have no room for new connections. Use a maxclients of at least \(least).")
+        case .noLastingFile(let node):
+            language.localized("\(node) has no file that its next start would read. Change its start options instead.")
         case .unfinishedAOF(let node):
             language.localized(
                 """

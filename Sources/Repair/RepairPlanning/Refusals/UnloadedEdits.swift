@@ -48,6 +48,7 @@ enum RewriteObjection: Refusal {
     case noConfigFile
     case unreadFile
     case commandLinePassword
+    case harmedSetting(String)
     case pendingEdits(UnloadedEdits)
 
     func text(in language: Language) -> String {
@@ -66,6 +67,10 @@ enum RewriteObjection: Refusal {
                 Also make this change in the config file. CONFIG REWRITE would copy a password from the command line \
                 into that file.
                 """
+            )
+        case .harmedSetting(let name):
+            language.localized(
+                "Also make this change in the config file. Don't use CONFIG REWRITE, which would save \(name) wrongly."
             )
         case .pendingEdits(let edits):
             edits.text(in: language)

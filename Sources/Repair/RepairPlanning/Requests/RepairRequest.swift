@@ -137,7 +137,7 @@ package struct RepairRequest: Sendable, Hashable {
     /// The subcommand and its arguments, not quoted.
     package func arguments(for targets: [String]) -> [String] {
         var arguments = [maintenance?.subcommand ?? "fix"]
-        arguments += maintenance?.namedNodes != nil ? Array(targets.prefix(1)) : targets
+        arguments += maintenance?.takesOneTarget == true ? Array(targets.prefix(1)) : targets
         arguments += selection.map { ["--only", $0.description] } ?? []
         arguments += maintenance?.arguments ?? []
         arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []

@@ -56,7 +56,7 @@ extension RepairRequest {
             inverse.goal.drainedNodes = maintenance?.drainedNodes?.nodes ?? []
         // Repeating an undo completes it, and never reverses it.
         case .failback: inverse.maintenance = maintenance
-        case .drainForUpgrade, .release, .password, .set, .rebalance, .undo, nil:
+        case .drainForUpgrade, .release, .password, .set, .persist, .rebalance, .undo, nil:
             let password = maintenance?.passwordRequest
             inverse.maintenance = .undo(UndoRequest(password: password, changes: changes, reversals: reversals))
         }

@@ -44,6 +44,9 @@ struct UpgradeFiles {
             let fields = conversion.removedNodeFields.joined(separator: "|")
             commands.append("\(sed) -E 's/,(\(fields))=[^, ]*//g' \(ShellWord.quoted(file))")
         }
+        if server.needsBusWaiver(for: target.version), let file = server.configFile {
+            commands.append("\(sed) '$a\(ClusterBusProtection.waiver)' \(ShellWord.quoted(file))")
+        }
         guard !commands.isEmpty else { return nil }
         return UpgradeInstruction(language.localized("Convert the files on the server's host:"), commands: commands)
     }
@@ -55,6 +58,7 @@ struct UpgradeFiles {
             edits.append("s/^sentinel primary-reboot-/sentinel master-reboot-/")
         }
         if conversion.removesAllDatabasesRule { edits.append("/^user /s/ alldbs//g") }
+        if conversion.removesBusProtection { edits.append("/^\(ClusterBusProtection.setting) /d") }
         return edits.isEmpty ? nil : ShellWord.quoted(edits.joined(separator: "; "))
     }
 }

@@ -147,7 +147,27 @@ package struct UpgradePlanner {
         )
     }
 
+    private mutating func addNoteOnClusterBus() {
+        let target = scope.target
+        let servers = scope.remainingServers.filter { $0.needsBusWaiver(for: target.version) }
+        guard !servers.isEmpty else { return }
+        let waiver = ClusterBusProtection.waiver
+        let reason = language.localized(
+            """
+            \(target) does not start a cluster node without tls-cluster yes or \(waiver). The second leaves the cluster \
+            bus as open as it is now, so make sure that only trusted hosts reach its port.
+            """
+        )
+        let hasFiles = !scope.commands.isInContainers && servers.allSatisfy { $0.configFile != nil }
+        let remedy =
+            hasFiles
+            ? language.localized("The steps add that line to each config file.")
+            : language.localized("Add --\(waiver) to the start command of the new version.")
+        plan.notes.append(language.sentences([reason, remedy]))
+    }
+
     private mutating func addNotesOnFiles() {
+        addNoteOnClusterBus()
         // An AOF holds no replication ID (Redis 7.2.11, 8.8.0, Valkey 9.1.0), although 8.8.0 restores the offset.
         if scope.remainingServers.contains(where: { $0.role == .replica && $0.usesAOF }) {
             plan.notes.append(

@@ -46,6 +46,12 @@ struct UpgradeServer {
     /// FAILOVER and CLIENT PAUSE WRITE came with 6.2.
     var canPauseWrites: Bool { version.number >= 60_200 }
 
+    /// Whether this cluster node would not start with the other version, unless it permits a bus without TLS.
+    func needsBusWaiver(for other: ServerVersion) -> Bool {
+        inCluster && settings["tls-cluster"] != "yes" && ClusterBusProtection.isOnByDefault(in: other)
+            && !ClusterBusProtection.isOnByDefault(in: version)
+    }
+
     /// Whether this is a Valkey data node, and the other version lacks what Valkey has added.
     func leavesValkey(for other: ServerVersion) -> Bool {
         role != .sentinel && version.flavour == .valkey && other.flavour == .redis

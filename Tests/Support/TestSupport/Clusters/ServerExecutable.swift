@@ -26,7 +26,10 @@ package struct ServerExecutable: Sendable, CustomTestStringConvertible {
     package static let valkey90 = ServerExecutable("valkey-9.0.3")
 
     /// No package has these yet; CONTRIBUTING.md says how to add them.
-    package static let unpackaged = ["redis-8.10", "redis-8.12", "valkey-9.2"].map(ServerExecutable.init)
+    package static let unpackaged = [redis810, redis812, valkey92]
+    package static let redis810 = ServerExecutable("redis-8.10")
+    package static let redis812 = ServerExecutable("redis-8.12")
+    package static let valkey92 = ServerExecutable("valkey-9.2")
 
     /// All besides the system's own server.
     package static let others = [redis62, redis72, redis86, redis88, valkey91]

@@ -128,3 +128,13 @@ extension TestCluster {
         try await doctor(["fix", names[0], "--apply", "--yes"] + options, password: password)
     }
 }
+
+extension TestCluster {
+    /// Compiles Tests/Support/mark-module.c into this cluster's directory, and returns the path of the module.
+    package func buildModule() async throws -> String {
+        let source = try ProjectDirectory.url().appending(path: "Tests/Support/mark-module.c").path
+        let module = directory.file("mark.so")
+        try await SpawnedProcess.run("clang", arguments: ["-shared", "-fPIC", "-o", module, source], in: directory)
+        return module
+    }
+}

@@ -1,5 +1,6 @@
 package import ClusterModel
 import Foundation
+import Platform
 package import RESP
 
 /// A real server or Sentinel on loopback, which belongs to a ``TestCluster``.
@@ -66,6 +67,7 @@ package struct TestServer: Sendable, Hashable {
         case .daemon: lines += ["daemonize yes", "logfile redis.log", "pidfile \(path)/pid"]
         case .commandLine: lines += ["logfile \(path)/redis.log"]
         }
+        if settings.contains("cluster-enabled yes") { lines += Self.clusterSettings(of: executable) }
         lines += settings.map { $0.replacing("{port}", with: "\(port)") }
         if launch == .commandLine {
             command = [executable] + lines.flatMap { "--\($0)".replacing("\"", with: "").components(separatedBy: " ") }
@@ -75,6 +77,13 @@ package struct TestServer: Sendable, Hashable {
         // To restart itself, as with DEBUG CRASH-AND-RECOVER, a server must be started by its full path.
         let lookup = launch == .foreground ? ["sh", "-c", #"exec "$(command -v "$0")" "$@""#] : []
         command = lookup + [executable, configFile] + (isSentinel ? ["--sentinel"] : [])
+    }
+
+    /// What a cluster node of this binary needs besides `cluster-enabled yes`.
+    package static func clusterSettings(of executable: String) -> [String] {
+        let output = try? SystemUtility(["/usr/bin/env", executable, "--version"], timeout: .seconds(60)).run().text
+        let version = output.flatMap(ServerVersion.init(versionOutput:))
+        return version.map(ClusterBusProtection.isOnByDefault) == true ? [ClusterBusProtection.waiver] : []
     }
 
     /// Starts it, and waits until it has loaded its data.

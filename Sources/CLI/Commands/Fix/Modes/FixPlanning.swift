@@ -75,7 +75,9 @@ extension ApplyRun {
     /// Connects to a cluster with the options of `fix`.
     init(_ command: FixCommand, cluster: ClusterOptions, book: RuleBook) async throws {
         var examining = try await ExaminationRun(cluster, book: book, rules: command.ruleFlags)
-        examining.prepareForPlanning()
+        // A saved plan must equal the new one, so both rest on the same comparisons.
+        let applies = (command.apply || command.resume || command.undo) && command.plan == nil
+        examining.prepareForPlanning(applyingWith: applies ? command.confirmation : nil, flags: command.flags)
         self.init(examining: examining, flags: command.flags, confirmation: command.confirmation)
         options.keepsDuplicates = command.keepBoth
     }

@@ -29,6 +29,8 @@ package struct ConfigFileFact: Fact {
     package var nodesFile: PathText?
     /// 1 if it configures renamed commands for a Sentinel.
     package var renamesForSentinel: Bool?
+    /// The commands whose new names it gives a Sentinel, in lower case and separated by spaces.
+    package var sentinelRenames: PublicText?
     /// The commands that its rename-command lines rename or remove, in lower case and separated by spaces.
     package var renamedCommands: PublicText?
     /// Where nodes.conf and the data files are: dir, or the directory.

@@ -8,12 +8,12 @@ package struct StartupPathFact: Fact {
     package var node: NodeName
     /// The directive that names it, or config-file.
     package var setting: PublicText
-    /// The path, or NULL for bind; for a permission, the path of the file or directory that lacks it.
+    /// The path or the locale, or NULL for bind; for a permission, the path of the file or directory that lacks it.
     package var path: PathText?
     /// For bind, the address.
     package var address: AddressText?
     /// ok, missing, not_readable, not_writable, not_executable, not_searchable, not_local (the host lacks the address),
-    /// moved (dir is not the directory in use), or unknown (rcdoctor could not test it).
+    /// not_installed (a locale), moved (dir is not the directory in use), or unknown (rcdoctor could not test it).
     package var result: StartupResult
     /// 1 if the server runs with another value than its config file has.
     package var changed: Bool
@@ -27,4 +27,5 @@ package enum StartupResult: String, Sendable, FactConvertible {
     case notExecutable = "not_executable"
     case notSearchable = "not_searchable"
     case notLocal = "not_local"
+    case notInstalled = "not_installed"
 }

@@ -22,10 +22,12 @@ package struct OutlookFact: Fact {
     package var peer: NodeName?
     /// The setting that decides.
     package var setting: String?
-    /// Its value after the event; or the address, path or user in question.
+    /// Its value after the event; or the address, path, user or line in question.
     package var value: String?
     /// A code for the variant of the obstacle, such as the result of a connection attempt.
     package var detail: String?
     /// 1 if the obstacle may do no harm: the keys are a cache, or the clients seem to use another path than this host.
+    ///
+    /// For an unverified_line, 1 if the running process has started with that line.
     package var mitigated: Bool = false
 }

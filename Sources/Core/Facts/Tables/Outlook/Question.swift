@@ -51,6 +51,8 @@ package enum OutlookGap: String, Sendable, CaseIterable, FactConvertible {
     case notInSync = "not_in_sync"
     case undiscovered
     case votesUnknown = "votes_unknown"
+    case unverifiedLine = "unverified_line"
+    case binaryReplaced = "binary_replaced"
     case commandLine = "command_line"
     case relativeDirectory = "relative_directory"
     case renamedCommand = "renamed_command"

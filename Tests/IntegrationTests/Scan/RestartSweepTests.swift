@@ -1,0 +1,85 @@
+import ClusterModel
+import Foundation
+import Platform
+import RESP
+import TestSupport
+import Testing
+import UserText
+
+extension RealClusters {
+    /// Puts each line of ``DirectiveSamples`` into the files of a running master and its replica, and tries each yes.
+    @Suite(.only(in: .restarts)) struct RestartSweepTests {
+        private static let keyCount = 50
+
+        /// The directives that share one pair of servers; those of a cluster get a cluster.
+        private static let batches = DirectiveSamples.names.filter(SlowRun.includesCase)
+            .grouped { $0.hasPrefix("cluster-") }
+            .flatMap { names in stride(from: 0, to: names.count, by: 10).map { Array(names[$0...].prefix(10)) } }
+
+        @Test("after a yes, both servers come back with all keys", .tags(.long), arguments: batches)
+        func sweep(names: [String]) async throws {
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                topology: names[0].hasPrefix("cluster-") ? .cluster : .replication(),
+                executables: [TestServer.executable],
+                settings: { _ in ["save 3600 1"] }
+            ) { group in
+                try group[0].writeKeys(count: Self.keyCount, prefix: "{a}", replicas: 1)
+                try await group.scan().report.expect("restart", is: "yes")
+                let files = try group.members.map { try #require($0.directory.read("redis.conf")) }
+                func edit(adding line: String) throws {
+                    for (server, text) in zip(group.members, files) {
+                        try server.directory.write(text + line + "\n", to: "redis.conf")
+                    }
+                }
+
+                var lines: [String: [String]] = [:]
+                for name in names {
+                    let running = try group[0].ask("CONFIG", "GET", name).array?.last?.string
+                    for line in DirectiveSamples.lines(for: name, running: running) {
+                        try edit(adding: line)
+                        let answer = try #require(try await group.scan().report.answers?["restart"])
+                        lines[answer.answer, default: []].append(line)
+                        print("\(answer.answer): \(line)")
+                    }
+                }
+                let counts = ["yes", "no", "not_known"].map { "\(lines[$0]?.count ?? 0) \($0)" }
+                print("answers: " + counts.joined(separator: " "))
+
+                // Each start begins with the files that the one clean stop has left.
+                try await stop(group)
+                try await copyDirectories(of: group) { ($0, $0 + ".stopped") }
+                for line in lines["yes"] ?? [] {
+                    try await copyDirectories(of: group) { ($0 + ".stopped", $0) }
+                    try edit(adding: line)
+                    await #expect(throws: Never.self, "\(line)") { try await requireService(of: group) }
+                    for server in group.members { server.kill() }
+                }
+            }
+        }
+
+        private func stop(_ group: TestCluster) async throws {
+            for server in group.members.reversed() {
+                server.signal(SIGTERM)
+                try await wait(for: "\(server.name) to stop") { server.processID == nil }
+            }
+        }
+
+        private func copyDirectories(of group: TestCluster, paths: (String) -> (from: String, to: String)) async throws
+        {
+            for (from, to) in group.members.map({ paths($0.path) }) {
+                try #require(try await group.shell("rm -rf '\(to)' && cp -a '\(from)' '\(to)'").exit == 0)
+            }
+        }
+
+        private func requireService(of group: TestCluster) async throws {
+            for server in group.members where try await !server.restartCleanly() {
+                throw TestError("\(server.name) does not start: \(server.log.suffix(400))")
+            }
+            guard try group[0].keyCount() == Self.keyCount else { throw TestError("keys are lost") }
+            try await wait(for: "a write to reach the replica") {
+                try group[0].write("{a}") == "OK" && group[1].ask("DBSIZE").integer == Int64(Self.keyCount + 1)
+            }
+        }
+    }
+}
