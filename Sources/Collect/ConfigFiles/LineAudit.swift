@@ -63,6 +63,11 @@ struct LineAudit {
         case "cluster-config-file" where server.config?[line.name] == nil:
             // Redis 6.2 does not report this setting.
             return isLoaded || config.flatMap { NodesConfSample($0) }?.myID == server.id?.text ? nil : .untestedChange
+        case "unixsocketperm" where server.isSentinel:
+            // A Sentinel reports no settings, but its socket shows this one.
+            guard let path = config?.text("unixsocket") else { return nil }
+            let mode = (try? files.status(FilePath.absolute(path, in: directory))).map { Int($0.mode & 0o777) }
+            if mode == line.shownValue.flatMap({ Int($0, radix: 8) }) { return nil }
         default: break
         }
         // A Sentinel reports no settings, so only the age of a file shows whether the Sentinel has loaded it.

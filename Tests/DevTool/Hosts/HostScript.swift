@@ -113,6 +113,7 @@ extension LabHosts {
         pidfile /run/redis/redis.pid
         repl-diskless-sync-delay 0
         END
+          case $("$server" --version) in Redis*v=8.1[2-9].*) echo 'cluster-bus-port-protected-mode no' >>"$dir/etc/redis/redis.conf" ;; esac
           chown -R 6379:6379 "$dir/log/redis" "$dir/etc/redis"
           truncate -s 64M "$dir/disk"
           mkfs.ext4 -q -m 0 -E root_owner=6379:6379 "$dir/disk"

@@ -121,7 +121,7 @@ extension RestoreRun {
         Output.result(
             language.localized(
                 """
-                Only a temporary server can read the keys of an AOF, and a dry run starts none. The restore first \
+                Only a temporary server can read this backup, and a dry run starts none. The restore first \
                 compares the keys with the target, and asks before it writes any:\n
                 """
             )

@@ -3,7 +3,7 @@ import UserText
 
 /// The type, permissions, owner, size and modification time of a file, as in stat(2).
 package struct FileStatus: Sendable, Equatable {
-    let mode: UInt32
+    package let mode: UInt32
     package let user: Int
     package let group: Int
     /// In bytes.

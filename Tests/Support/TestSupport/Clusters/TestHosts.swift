@@ -49,10 +49,11 @@ package struct TestHosts: Sendable {
     package func restart(_ host: Int, bind: String, port: Int = 7000, executable: String = "redis-server") async throws
     {
         let path = directory.file("\(host)-\(port)")
+        let lines = ["dir \(path)"] + TestServer.clusterSettings(of: executable)
         let script = """
             mkdir -p \(path) && cd \(path) || exit 1
             if [ -e pid ]; then kill $(cat pid); while [ -e pid ]; do sleep 0.05; done; fi
-            [ -e redis.conf ] || echo "dir \(path)" > redis.conf
+            [ -e redis.conf ] || echo "\(lines.joined(separator: "\n"))" > redis.conf
             \(executable) \(path)/redis.conf --port \(port) --bind \(bind) --cluster-enabled yes --appendonly yes \
             --cluster-node-timeout 2000 --daemonize yes --pidfile \(path)/pid --logfile \(path)/log --protected-mode no \
             --repl-diskless-sync-delay 0

@@ -81,7 +81,9 @@ package struct TestServer: Sendable, Hashable {
 
     /// What a cluster node of this binary needs besides `cluster-enabled yes`.
     package static func clusterSettings(of executable: String) -> [String] {
-        let output = try? SystemUtility(["/usr/bin/env", executable, "--version"], timeout: .seconds(60)).run().text
+        let search = "PATH=" + (ProcessInfo.processInfo.environment["PATH"] ?? "")
+        let command = ["/usr/bin/env", search, executable, "--version"]
+        let output = try? SystemUtility(command, timeout: .seconds(60)).run().text
         let version = output.flatMap(ServerVersion.init(versionOutput:))
         return version.map(ClusterBusProtection.isOnByDefault) == true ? [ClusterBusProtection.waiver] : []
     }
