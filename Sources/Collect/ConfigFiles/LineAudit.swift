@@ -36,7 +36,8 @@ struct LineAudit {
             facts.append(fact(doubt, at: (line.file, line.number), setting: setting, isLoaded: isLoaded))
         }
         // Rules report these lines only if the server is known to reject them.
-        for problem in config.lines.problems + (config.sentinel?.problems ?? []) where problem.concernsOnlyItsLine {
+        for problem in config.lines.problems + (config.sentinel?.problems ?? [])
+        where problem.concernsOnlyItsLine && config.reader.verdict(on: problem.flaw) != .rejects {
             let doubt: StartupDoubt = problem.kind == "unknown-directive" ? .unknownEffect : .unknownValue
             facts.append(fact(doubt, at: (problem.file, problem.line), setting: nil, isLoaded: isUnchanged))
         }

@@ -34,7 +34,7 @@ extension RealClusters {
         func unloadedFile(seesHost: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["repl-diskless-sync no"] }) { group in
                 try group[0].writeKeys(count: 10, prefix: "key")
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try group[0].appendToConfig("appendonly yes")
                 try await group[0].start()

@@ -159,7 +159,7 @@ extension RealClusters {
                 try group[0].writeKeys(count: 20, prefix: TestCluster.key(inSlot: 100))
                 try group[0].execute("SET", deleted, "value")
                 try group[1].writeKeys(count: 1, prefix: TestCluster.key(inSlot: 6_000))
-                for index in [0, 1] { try group[index].execute("SAVE") }
+                for index in [0, 1] { try group[index].save() }
                 try group[0].ask("DEL", deleted)
                 try beginMigration(in: group)
                 group[1].kill()

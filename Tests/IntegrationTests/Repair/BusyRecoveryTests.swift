@@ -107,7 +107,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
                 _ = try await group.doctor("scan", group.sentinels[0].name)
                 try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
-                try group[2].execute("SAVE")
+                try group[2].save()
                 for server in group.sentinels + group.members { server.kill() }
                 let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
                 #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
@@ -119,7 +119,7 @@ extension RealClusters {
         func staleSentinel() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
                 try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 _ = try await group.doctor("scan", group.sentinels[0].name)
                 for server in [group.sentinels[0], group[0]] { server.kill() }
                 try await wait(for: "the failover to begin") {
@@ -129,7 +129,7 @@ extension RealClusters {
                     try group.sentinels[1].ask("SENTINEL", "MASTER", "main")["port"]?.string == "\(group.ports[1])"
                 }
                 try group[1].writeKeys(count: 20, prefix: "new")
-                try group[1].execute("SAVE")
+                try group[1].save()
                 for server in [group.sentinels[1], group.sentinels[2], group[1]] { server.kill() }
                 try await group.sentinels[0].start()
                 let plan = try await group.doctor("fix", group.sentinels[0].name)
@@ -142,7 +142,7 @@ extension RealClusters {
         func promotedManually() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in
                 try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try group[1].execute("REPLICAOF", "NO", "ONE")
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")

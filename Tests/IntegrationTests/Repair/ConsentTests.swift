@@ -33,7 +33,7 @@ extension RealClusters {
                 settings: { _ in ["cluster-node-timeout 5000"] }
             ) { group in
                 try group[0].writeKeys(count: 50, prefix: "{b}", replicas: isCluster ? 0 : 2)
-                try group[0].ask("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try await wait(for: "the loss to be noticed") {
                     try !isCluster || group[1].ask("CLUSTER", "NODES").string?.contains("master,fail ") == true

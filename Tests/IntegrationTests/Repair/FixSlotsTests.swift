@@ -156,7 +156,8 @@ extension RealClusters {
                 #expect(try owner.ask("GET", key).string == "lost")
                 #expect(try owner.ask("GET", key + "diff").string == "new")
                 #expect(try other.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer == 1)
-                #expect(try cluster.view(of: other).myself?.openSlots.isEmpty == true)
+                // A closed slot would hide the remaining key on some servers.
+                #expect(try cluster.view(of: other).myself?.openSlots.isEmpty == !other.hidesKeysOfOtherSlots())
 
                 let again = try await cluster.apply("--keep-both")
                 #expect(again.exit == 0, "\(again.text)")

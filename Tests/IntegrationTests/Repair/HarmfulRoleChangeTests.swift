@@ -10,7 +10,7 @@ extension RealClusters {
         func fencedMaster(persistence: String) async throws {
             try await TestCluster.withDaemons(nodes: 3, settings: { _ in [persistence] }) { group in
                 try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try group[1].execute("REPLICAOF", "NO", "ONE")
                 try group[2].execute("REPLICAOF", "127.0.0.1", "\(group[1].port)")
@@ -161,11 +161,11 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 20, prefix: "key", size: 10, replicas: 1)
                 try await group[1].lockOut()
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try await group[0].start()
                 try group[0].writeKeys(count: 20, prefix: "key", size: 20)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
 
                 let fix = try await group.doctorOnAll(
@@ -185,12 +185,12 @@ extension RealClusters {
         func resavedSnapshot() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 200, prefix: "key", size: 10, replicas: 1)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 try group[0].writeKeys(count: 200, prefix: "key", size: 20, replicas: 1)
                 try await group[1].lockOut()
                 group[0].kill()
                 try await group[0].start()
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try group[1].execute("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
 

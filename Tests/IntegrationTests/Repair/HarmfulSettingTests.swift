@@ -15,7 +15,7 @@ extension RealClusters {
             let settings = ["repl-backlog-size 16kb", "maxmemory 200mb"]
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { group in
                 for _ in 1...20 { try group[0].writeKeys(count: 10, prefix: "key", size: 100_000, replicas: 1) }
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 try await group[0].start()
                 try await wait(for: "the replica") { try group[0].info("slave0")?.contains("online") == true }
@@ -110,7 +110,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the repair of a sync loop leaves all nodes with the same buffer limit")
+        @Test("the repair of a sync loop leaves all nodes with the same buffer limit", .server(before: 80_000, because: "with an RDB channel, the replica buffers the writes of a sync"))
         func syncLoop() async throws {
             try await TestCluster.withLab { lab in
                 _ = try await lab.inject("full-sync-loop")

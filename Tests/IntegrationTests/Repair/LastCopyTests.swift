@@ -149,7 +149,7 @@ extension RealClusters {
             ) {
                 group in
                 try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
-                try group[0].ask("SAVE")
+                try group[0].save()
                 try group[0].writeKeys(count: 30, prefix: "new", replicas: 1)
                 try group[0].askAll([["DEL", "old0"], ["WAIT", "1", "4000"]])
                 _ = try await group.doctorOnAll("scan")
@@ -180,7 +180,7 @@ extension RealClusters {
         func loneSnapshot() async throws {
             try await TestCluster.withDaemons(nodes: 1, executables: executables) { group in
                 try group[0].writeKeys(count: 40, prefix: "key")
-                try group[0].ask("SAVE")
+                try group[0].save()
                 _ = try await group.doctorOnAll("scan")
                 group[0].kill()
                 _ = try await group.shell("echo appendonly yes >>\(group[0].path)/redis.conf")
@@ -252,7 +252,7 @@ extension RealClusters {
                 settings: { _ in ["cluster-require-full-coverage no"] }
             ) { group in
                 try group[0].writeKeys(count: 20, prefix: tag)
-                try group[0].ask("SAVE")
+                try group[0].save()
                 let old = try group[0].ask("CLUSTER", "MYID").string ?? ""
                 let slots =
                     ClusterNodes.parse(try group[0].ask("CLUSTER", "NODES").string ?? "").myself?.slots ?? SlotSet()

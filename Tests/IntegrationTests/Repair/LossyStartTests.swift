@@ -93,7 +93,7 @@ extension RealClusters {
                 ["appendonly yes"]
             } body: { group in
                 try group[0].writeKeys(count: 10, prefix: "old")
-                try group[0].execute("SAVE")
+                try group[0].save()
                 let value = "rdb:" + group[0].directory.file("dump.rdb")
                 if isInFile { try group[0].appendToConfig("preload-file \(value)") }
                 #expect(try await group[0].starting(with: isInFile ? [] : ["--preload-file", value]).restartCleanly())

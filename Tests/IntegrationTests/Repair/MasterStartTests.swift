@@ -14,7 +14,7 @@ extension RealClusters {
             try await wait(for: "the sync") { try group.linkStatus(of: group[1]) == "up" }
             try group[0].writeKeys(count: 10, prefix: "saved", replicas: 1)
             try await wait(for: "the fork of the sync to end") { try group[0].info("rdb_bgsave_in_progress") == "0" }
-            try group[0].execute("SAVE")
+            try group[0].save()
             try group[0].writeKeys(count: 20, prefix: "later", replicas: 1)
             group[0].kill()
             try group[0].directory.write(earlyLog, to: "redis.log")
@@ -47,9 +47,9 @@ extension RealClusters {
                 try await wait(for: "the fork of the sync to end") {
                     try group[0].info("rdb_bgsave_in_progress") == "0"
                 }
-                try group[0].execute("SAVE")
+                try group[0].save()
                 try group[0].writeKeys(count: 20, prefix: "later", replicas: 1)
-                try group[1].execute("SAVE")
+                try group[1].save()
                 for server in group.members { server.kill() }
                 let away = group.directory.file("away")
                 try FileManager.default.moveItem(atPath: group[1].path, toPath: away)
@@ -88,7 +88,7 @@ extension RealClusters {
         func missingFiles(setting: String, starts: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 1, settings: { _ in [setting] }) { group in
                 try group[0].writeKeys(count: 10, prefix: "key")
-                if !starts { try group[0].execute("SAVE") }
+                if !starts { try group[0].save() }
                 _ = try await group.doctor("scan", group.names[0])
                 group[0].kill()
                 _ = try await group.shell("cd \(group[0].path) && rm -rf appendonly* dump.rdb")
@@ -113,7 +113,7 @@ extension RealClusters {
         func lostMasterReturns() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
-                try group[0].execute("SAVE")
+                try group[0].save()
                 group[0].kill()
                 let fix = try await group.doctor("fix", group.names[1], "--gone", group.names[0], "--apply", "--yes")
                 try #require(try group[1].info("role") == "master", "\(fix.text)")

@@ -192,10 +192,10 @@ extension RealClusters {
         @Test("if the master with the newest data can't start, the next step removes the obstacle and loses nothing")
         func blockedMaster() async throws {
             try await withCluster { cluster in
-                try cluster[3].execute("SAVE")
+                try cluster[3].save()
                 cluster[3].kill()
                 try cluster[0].execute("SET", tags[0] + "late", "1")
-                try cluster[0].execute("SAVE")
+                try cluster[0].save()
                 cluster[0].kill()
                 let path = cluster[0].path + "/redis.conf"
                 let config = try String(contentsOfFile: path, encoding: .utf8)
@@ -317,7 +317,7 @@ extension RealClusters {
         func powerFailure() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
                 // Replica 4 comes back empty, and master 2 has no files.
-                for index in [0, 1, 5] { try cluster[index].execute("SAVE") }
+                for index in [0, 1, 5] { try cluster[index].save() }
                 for server in cluster.members { server.kill() }
                 for index in [0, 4] { try await cluster[index].start() }
                 let blind = try await cluster.doctor("fix", cluster.names[0], "--no-host")
@@ -570,7 +570,7 @@ extension RealClusters {
         @Test("if no node is running, one address is enough to start all of them from their newest files")
         func allStopped() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
-                for index in [3, 1, 2] { try cluster[index].execute("SAVE") }
+                for index in [3, 1, 2] { try cluster[index].save() }
                 _ = try await cluster.doctor("scan", cluster.names[0])
                 for server in cluster.members { server.kill() }
                 let fix = try await follow(scan(cluster.names[0], in: cluster, until: "Run the repair"), in: cluster)

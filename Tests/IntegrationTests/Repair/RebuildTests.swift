@@ -35,7 +35,9 @@ extension RealClusters {
         @Test("empty nodes that have met get slots and replicas, if all of them respond")
         func met() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
-                try await restart(group, after: "sed -i -E 's/connected .*/connected/; s/slave [0-9a-f]+/master -/'")
+                // New nodes are in different shards.
+                let edits = "s/connected .*/connected/; s/slave [0-9a-f]+/master -/; s/,shard-id=[0-9a-f]+//"
+                try await restart(group, after: "sed -i -E '\(edits)'")
                 group[5].kill()
                 let early = try await group.doctorOnAll("fix", "--no-host")
                 #expect(!early.output.contains("ADDSLOTS"), "\(early.text)")
@@ -61,7 +63,13 @@ extension RealClusters {
                     }.allSatisfy(\.self)
                 }
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
-                #expect(try fix.exit != 3 && served(group, of: 300) == 300, "\(fix.text)")
+                if try group[0].hidesKeysOfOtherSlots() {
+                    // Nothing shows in which slots the keys are, so only the operator can assign them.
+                    #expect(fix.exit != 0, "\(fix.text)")
+                    #expect(try group.view(of: group[0]).nodes.allSatisfy(\.slots.isEmpty))
+                } else {
+                    #expect(try fix.exit != 3 && served(group, of: 300) == 300, "\(fix.text)")
+                }
             }
         }
 
@@ -96,7 +104,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the plan for six new addresses fits 40 lines, and is the same with the old addresses in clusters.yaml")
+        @Test("the plan for six new addresses fits 50 lines, and is the same with the old addresses in clusters.yaml")
         func newAddresses() async throws {
             try await TestCluster.withDaemons(
                 nodes: 6,
@@ -109,7 +117,7 @@ extension RealClusters {
                     try group[5].ask("CLUSTER", "NODES").string?.contains("fail?") == true
                 }
                 let plan = try await group.doctorOnAll("fix", "--no-host")
-                #expect(plan.output.contains("CLUSTER MEET") && plan.output.count { $0 == "\n" } <= 40, "\(plan.text)")
+                #expect(plan.output.contains("CLUSTER MEET") && plan.output.count { $0 == "\n" } <= 50, "\(plan.text)")
 
                 let oldAddresses = group.ports.prefix(3).map { "127.0.0.9:\($0)" }
                 try group.directory.write("clusters: [{ name: shop, nodes: \(oldAddresses) }]", to: "clusters.yaml")
@@ -177,7 +185,7 @@ extension RealClusters {
             }
         }
 
-        @Test("an interrupted migration reports that slots are still open")
+        @Test("an interrupted migration reports that slots are still open", .server(before: 80_000, because: "newer ones report the pause that holds the migration"))
         func interruptedMove() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { group in
                 let ids = try [0, 1].map { try #require(try group[$0].ask("CLUSTER", "MYID").string) }

@@ -29,7 +29,7 @@ extension RealClusters {
                 settings: { _ in ["appendonly yes", "appendfsync always"] }
             ) { group in
                 try group[0].writeKeys(count: 10, prefix: "old")
-                try group[0].execute("SAVE")
+                try group[0].save()
                 try group[0].writeKeys(count: 5, prefix: "new")
                 if hasDeletions { try group[0].ask("DEL", "old1") }
                 var run = try await group.doctor("fix", group[1].name, "--restore", group[0].path, "--yes")

@@ -33,7 +33,7 @@ extension RealClusters {
         /// The keys must be the same after a save and a restart, too.
         private func expectDurable(_ expected: [String: [String]], at target: TestServer) async throws {
             #expect(try SampleDataset.contents(of: target) == expected)
-            try target.execute("SAVE")
+            try target.save()
             target.kill()
             try await target.start()
             #expect(try SampleDataset.contents(of: target) == expected)

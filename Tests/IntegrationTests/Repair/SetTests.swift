@@ -137,7 +137,7 @@ extension RealClusters {
                     )
                 }
                 try server.writeKeys(count: 1_000, prefix: "key:")
-                try server.execute("SAVE")
+                try server.save()
                 try server.execute("CONFIG", "SET", "rdb-key-save-delay", "900000")
                 let arguments = isUndo ? ["fix", "--undo"] : ["set", server.name, "appendonly", "yes", "--apply"]
                 let doctor = try group.startDoctor(arguments + ["--yes"])
@@ -242,7 +242,7 @@ extension RealClusters {
             defer { source.remove() }
             try await TestServer.with { other in
                 try other.writeKeys(count: 3, prefix: "key:")
-                try other.execute("SAVE")
+                try other.save()
                 try FileManager.default.copyItem(atPath: other.directory.file("dump.rdb"), toPath: source.file("rdb"))
             }
             // The time in the file's header must precede the start, and both are in whole seconds.

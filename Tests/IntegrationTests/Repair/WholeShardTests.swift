@@ -23,7 +23,7 @@ extension RealClusters {
         func stoppedReplica(isRefilled: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 215, prefix: "key", replicas: 1)
-                try group[1].ask("SAVE")
+                try group[1].save()
                 _ = try await group.doctorOnAll("scan")
                 group[1].kill()
                 try group[0].askAll(

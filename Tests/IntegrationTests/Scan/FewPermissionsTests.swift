@@ -46,13 +46,15 @@ extension RealClusters {
                     !refused.text.contains("password differs") && !refused.text.contains("has a different password")
                 )
 
-                // The advised line, as it is printed, makes the scan complete.
-                let argv = try #require(run.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })
-                    .split(separator: " ").dropFirst(3).map(String.init)
-                for member in cluster.members {
-                    try member.askAll([["ACL", "SETUSER", "few"] + argv])
+                // The advised line, as it is printed, makes the scan complete. It has the subcommands of newer servers
+                // only once they were refused.
+                var full = run
+                for _ in 1...2 where full.exit != 0 {
+                    let argv = try #require(full.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })
+                        .split(separator: " ").dropFirst(3).map(String.init)
+                    for member in cluster.members { try member.askAll([["ACL", "SETUSER", "few"] + argv]) }
+                    full = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 }
-                let full = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 #expect(full.exit == 0, "\(full.text)")
             }
         }

@@ -24,6 +24,7 @@ extension RealClusters {
 
         @Test(
             "the false lag of a promoted replica is not a loss",
+            .server(before: 80_000, because: "newer ones replicate the number of entries that a group has read"),
             .requires(.server(.redis72)),
             arguments: servers.prefix(2)
         )

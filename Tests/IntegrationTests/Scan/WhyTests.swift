@@ -139,7 +139,8 @@ extension RealClusters {
                 _ = try await group.doctor(arguments, password: "mistyped-secret")
                 let before = try await group.doctor(arguments)
                 #expect(before.exit == 2, "\(before.text)")
-                try group[0].askAll([["RESET"], request])
+                var application = try NodeClient(port: group[0].port)
+                _ = try application.send([request])
                 let after = try await group.doctor(arguments)
                 #expect(after.exit == 1, "\(after.text)")
             }
@@ -235,7 +236,8 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
                 let last = cluster.members[2]
                 try last.execute("ACL", "SETUSER", "stray", "on", ">other", password: password)
-                try last.askAll(Array(repeating: ["AUTH", password, ""], count: 20))
+                // From 7.2 on, a failed AUTH gets no reply behind other commands of a pipeline.
+                for _ in 1...20 { try last.ask("AUTH", password, "") }
                 let run = try await cluster.doctor(
                     "why",
                     "WRONGPASS",

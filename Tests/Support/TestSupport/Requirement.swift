@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 package import Testing
 
@@ -82,6 +83,15 @@ extension Trait where Self == ConditionTrait {
     /// Skips the test unless this server was built from source; CI has only the packaged ones.
     package static func built(_ server: ServerExecutable) -> Self {
         .enabled(if: server.isHere, "needs \(server.name), built from source as CONTRIBUTING.md describes")
+    }
+
+    /// Skips the test if the server under test has this version or a later one, on which its fault can't be staged.
+    ///
+    /// - Parameter version: as `ServerVersion.number`.
+    package static func server(before version: Int, because reason: String) -> Self {
+        .enabled("needs an older server, because \(reason)") {
+            TestServer.version(of: TestServer.executable).map { $0.number < version } ?? true
+        }
     }
 
     /// Left to `make variants`.

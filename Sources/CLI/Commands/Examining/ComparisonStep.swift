@@ -25,8 +25,8 @@ struct ComparisonStep: Sendable {
         let lead = style.localized("With --apply, rcdoctor first compares some datasets. To read them, it has to:")
         let stakes = style.localized(
             """
-            The result decides which server has the newest data, and so which one is started or promoted, and whether a \
-            step may lose data. Until then, the plan assumes that each dataset may have writes that the others lack.
+            The result decides which server is started or promoted, and whether a step may lose data. The plan below \
+            assumes the worst.
             """
         )
         return paragraph(lead) + actions + paragraph(stakes) + "\n"
@@ -53,19 +53,19 @@ struct ComparisonStep: Sendable {
     }
 
     private var actions: String {
-        needs.map { need in
-            let node = labels[need.node]
-            let text =
-                switch need {
-                case .temporaryServer: style.localized("load a copy of the AOF of \(node) in a temporary server")
-                case .settings(_, let names):
-                    style.localized(
-                        "set \(style.language.names(names)) to yes on \(node), and back to no after each batch of keys"
-                    )
-                }
-            return TerminalText.entry("-", text: text, indent: 2, column: 2, width: style.width)
-        }.joined()
+        var texts: [String] = []
+        let loaded = needs.filter { $0.settingNames.isEmpty }.map(\.node)
+        if !loaded.isEmpty {
+            texts.append(style.localized("load a copy of the AOF of \(names(loaded)) in a temporary server"))
+        }
+        for name in needs.flatMap(\.settingNames).withoutDuplicates {
+            let nodes = names(needs.filter { $0.settingNames.contains(name) }.map(\.node))
+            texts.append(style.localized("set \(name) to yes on \(nodes), and back to no after each batch of keys"))
+        }
+        return texts.map { TerminalText.entry("-", text: $0, indent: 2, column: 2, width: style.width) }.joined()
     }
+
+    private func names(_ nodes: [NodeName]) -> String { style.language.names(labels[nodes.sorted()]) }
 
     private func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 0, width: style.width) }
 }

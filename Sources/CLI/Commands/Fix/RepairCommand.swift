@@ -33,17 +33,8 @@ extension RepairCommand {
         if apply, !plan.steps.isEmpty || plan.maintenance != nil || run.continuesJournal {
             return try await run.showAndApply(plan, in: examination, seeds: seeds)
         }
-        var shown = plan
-        if !apply, !examination.unmetComparisonNeeds.isEmpty {
-            announceComparison(in: examination)
-            // Such steps and their risk are known only after the comparison, unless they are saved for a review.
-            let isProvisional = path == nil && !run.isReviewed && flags.format != .json && plan.maintenance == nil
-            if isProvisional, plan.risk == .destructive, !examination.undecidedPairs.isEmpty {
-                shown = plan.withoutDestructive(examination)
-                shown.next = plan.next
-            }
-        }
-        try show(shown, of: examination, for: apply ? .apply : .offer, rules: run.scanner.book.rules)
+        if !apply, !examination.unmetComparisonNeeds.isEmpty { announceComparison(in: examination) }
+        try show(plan, of: examination, for: apply ? .apply : .offer, rules: run.scanner.book.rules)
         if let path { try write(plan, of: examination, to: path) }
         try exit(leaving: plan, of: examination)
     }

@@ -335,7 +335,7 @@ enum LogPatterns {
     ///
     /// A master of Redis 8.8.0 logs each full sync a second time for its RDB channel, and then the loss of that channel.
     private static let routine = [
-        "slow command off-cpu", "event loop cycle off-cpu",
+        "slow command off-cpu", "event loop cycle off-cpu", "the cluster bus port is not authenticated",
         "configuration loaded", "saving the …before exiting.", "full resync requested by …(rdb-channel)",
         "server initialized", "changing databases number", "32 bit instance detected",
         // The next line reports that the rewrite failed, and why.

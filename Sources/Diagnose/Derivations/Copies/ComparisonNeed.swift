@@ -7,6 +7,8 @@ package enum ComparisonNeed: Error, Hashable, Sendable {
     /// The node refuses reads unless these settings are `yes`.
     case settings(NodeName, names: [String])
 
+    package var settingNames: [String] { if case .settings(_, let names) = self { names } else { [] } }
+
     package var node: NodeName {
         switch self {
         case .temporaryServer(let node), .settings(let node, _): node

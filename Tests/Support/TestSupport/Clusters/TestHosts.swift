@@ -32,7 +32,7 @@ package struct TestHosts: Sendable {
     /// Runs a process on a host, 0 for the operator's.
     package func run(_ argv: [String], on host: Int = 0) async throws -> ProcessRun {
         let environment = [
-            "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": directory.path,
+            "PATH": (directory.environment["PATH"] ?? "") + ":/usr/sbin:/sbin", "HOME": directory.path,
             "XDG_STATE_HOME": directory.file("state"), "LANG": "C.UTF-8",
         ].merging(BusyHost.environment) { $1 }
         return try await ProcessRun.start(

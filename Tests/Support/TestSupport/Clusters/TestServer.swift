@@ -81,11 +81,15 @@ package struct TestServer: Sendable, Hashable {
 
     /// What a cluster node of this binary needs besides `cluster-enabled yes`.
     package static func clusterSettings(of executable: String) -> [String] {
+        version(of: executable).map(ClusterBusProtection.isOnByDefault) == true ? [ClusterBusProtection.waiver] : []
+    }
+
+    /// - Parameter executable: a path, or a name in `PATH`.
+    static func version(of executable: String) -> ServerVersion? {
         let search = "PATH=" + (ProcessInfo.processInfo.environment["PATH"] ?? "")
         let command = ["/usr/bin/env", search, executable, "--version"]
         let output = try? SystemUtility(command, timeout: .seconds(60)).run().text
-        let version = output.flatMap(ServerVersion.init(versionOutput:))
-        return version.map(ClusterBusProtection.isOnByDefault) == true ? [ClusterBusProtection.waiver] : []
+        return output.flatMap(ServerVersion.init(versionOutput:))
     }
 
     /// Starts it, and waits until it has loaded its data.
@@ -196,6 +200,18 @@ package struct TestServer: Sendable, Hashable {
     package func calls(of command: String) throws -> Int {
         let statistics = InfoText(try ask("INFO", "commandstats").string ?? "")
         return InfoPairs(statistics["cmdstat_\(command)"] ?? "").integer("calls") ?? 0
+    }
+
+    /// Whether it counts no keys in a slot that it neither owns nor imports.
+    package func hidesKeysOfOtherSlots() throws -> Bool {
+        let version = ServerVersion(info: InfoText(try ask("INFO").string ?? ""))
+        return version.map { $0.flavour == .redis && $0.number >= 80_400 } == true
+    }
+
+    /// Sends SAVE, once the child process of a finished sync has exited.
+    package func save() throws {
+        for _ in 0..<600 where try info("rdb_bgsave_in_progress") == "1" { usleep(100_000) }
+        try execute("SAVE")
     }
 
     package func keyCount() throws -> Int { Int(try ask("DBSIZE").integer ?? -1) }
