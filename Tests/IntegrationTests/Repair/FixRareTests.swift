@@ -37,7 +37,8 @@ extension RealClusters {
         }
 
         @Test(
-            "a replica of a replica follows the master of its chain; one of an unknown id the master with fewest replicas", .server(before: 70_200, because: "newer ones undo a chain by themselves"),
+            "a replica of a replica follows the master of its chain; one of an unknown id the master with fewest replicas",
+            .server(before: 70_200, because: "newer ones undo a chain by themselves"),
             .tags(.long)
         )
         func followOwner() async throws {
@@ -62,7 +63,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a healthy node that is still marked FAIL gets CLUSTER FORGET and MEET on the nodes that mark it", .server(before: 70_200, because: "newer ones pass CLUSTER FORGET on to all nodes"))
+        @Test(
+            "a healthy node that is still marked FAIL gets CLUSTER FORGET and MEET on the nodes that mark it",
+            .server(before: 70_200, because: "newer ones pass CLUSTER FORGET on to all nodes")
+        )
         func meetAgain() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let keys = try cluster.writeKeys(count: 300)

@@ -110,7 +110,10 @@ extension RealClusters {
             }
         }
 
-        @Test("the repair of a sync loop leaves all nodes with the same buffer limit", .server(before: 80_000, because: "with an RDB channel, the replica buffers the writes of a sync"))
+        @Test(
+            "the repair of a sync loop leaves all nodes with the same buffer limit",
+            .server(before: 80_000, because: "with an RDB channel, the replica buffers the writes of a sync")
+        )
         func syncLoop() async throws {
             try await TestCluster.withLab { lab in
                 _ = try await lab.inject("full-sync-loop")

@@ -185,7 +185,10 @@ extension RealClusters {
             }
         }
 
-        @Test("an interrupted migration reports that slots are still open", .server(before: 80_000, because: "newer ones report the pause that holds the migration"))
+        @Test(
+            "an interrupted migration reports that slots are still open",
+            .server(before: 80_000, because: "newer ones report the pause that holds the migration")
+        )
         func interruptedMove() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { group in
                 let ids = try [0, 1].map { try #require(try group[$0].ask("CLUSTER", "MYID").string) }

@@ -166,7 +166,11 @@ extension RealClusters {
             }
         }
 
-        @Test("without HOTKEYS and LFU, the printed capture command names the key", .server(before: 80_600, because: "newer ones have HOTKEYS"), .requires(.root))
+        @Test(
+            "without HOTKEYS and LFU, the printed capture command names the key",
+            .server(before: 80_600, because: "newer ones have HOTKEYS"),
+            .requires(.root)
+        )
         func capture() async throws {
             try await TestCluster.withDaemons(nodes: 2) { cluster in
                 let client = try await startReading("popular:key", on: cluster[0], authenticates: true)
@@ -178,7 +182,10 @@ extension RealClusters {
             }
         }
 
-        @Test("no capture is suggested for a server that accepts only TLS", .server(before: 80_600, because: "newer ones have HOTKEYS"))
+        @Test(
+            "no capture is suggested for a server that accepts only TLS",
+            .server(before: 80_600, because: "newer ones have HOTKEYS")
+        )
         func tls() async throws {
             try await TestServer.withTLS { endpoint, files in
                 let options = ["--hot", "--json", "--tls", "--cacert", files.authority]
