@@ -10,21 +10,24 @@ extension RealClusters {
     /// Puts each line of ``DirectiveSamples`` into the files of a running master and its replica, and tries each yes.
     @Suite(.only(in: .restarts)) struct RestartSweepTests {
         private static let keyCount = 50
+        /// Its slot belongs to the first master, whose replica is the last server.
+        private static let tag = "{b}"
 
-        /// The directives that share one pair of servers; those of a cluster get a cluster.
+        /// The directives that share a master and its replica; those of a cluster get a cluster.
         private static let batches = DirectiveSamples.names.filter(SlowRun.includesCase)
             .grouped { $0.hasPrefix("cluster-") }
             .flatMap { names in stride(from: 0, to: names.count, by: 10).map { Array(names[$0...].prefix(10)) } }
 
-        @Test("after a yes, both servers come back with all keys", .tags(.long), arguments: batches)
+        @Test("after a yes, the servers come back with all keys", .tags(.long), arguments: batches)
         func sweep(names: [String]) async throws {
+            let isCluster = names[0].hasPrefix("cluster-")
             try await TestCluster.withDaemons(
-                nodes: 2,
-                topology: names[0].hasPrefix("cluster-") ? .cluster : .replication(),
+                nodes: isCluster ? 4 : 2,
+                topology: isCluster ? .cluster : .replication(),
                 executables: [TestServer.executable],
                 settings: { _ in ["save 3600 1"] }
             ) { group in
-                try group[0].writeKeys(count: Self.keyCount, prefix: "{a}", replicas: 1)
+                try group[0].writeKeys(count: Self.keyCount, prefix: Self.tag, replicas: 1)
                 try await group.scan().report.expect("restart", is: "yes")
                 let files = try group.members.map { try #require($0.directory.read("redis.conf")) }
                 func edit(adding line: String) throws {
@@ -78,7 +81,7 @@ extension RealClusters {
             }
             guard try group[0].keyCount() == Self.keyCount else { throw TestError("keys are lost") }
             try await wait(for: "a write to reach the replica") {
-                try group[0].write("{a}") == "OK" && group[1].ask("DBSIZE").integer == Int64(Self.keyCount + 1)
+                try group[0].write(Self.tag) == "OK" && group.members.last?.keyCount() == Self.keyCount + 1
             }
         }
     }
