@@ -27,9 +27,9 @@ struct LogRequests: Sendable {
         case .takeover, .promotionRequested: return true
         case .promotedBySentinel: return record.message.isFromFailoverCommand
         case .markedDown, .markedUp:
-            if record.message.instanceRole == .master, let name = record.message.masterName {
-                masterStates[name] = record
-            }
+            guard record.message.instanceRole == .master, let name = record.message.masterName else { break }
+            // For SENTINEL FAILOVER, Valkey 9.2 marks the master as down silently, but logs the -sdown.
+            if record.kind == .markedDown || masterStates[name] != nil { masterStates[name] = record }
         case .sentinelFailover:
             // Only one Sentinel logs SENTINEL FAILOVER. The others switch from a master that they never marked down.
             guard let name = record.message.masterName else { return false }

@@ -29,7 +29,7 @@ import Testing
         arguments: [
             ([], 1), (["+sdown master app 10.0.0.1 6379"], 0), (["+sdown master other 10.0.0.9 6379"], 1),
             (["+sdown master app 10.0.0.1 6379", "-sdown master app 10.0.0.1 6379"], 0),
-            (["+sdown master app 10.0.0.1 6379", masterSwitch], 1),
+            (["+sdown master app 10.0.0.1 6379", masterSwitch], 1), (["-sdown master app 10.0.0.1 6379"], 1),
             (["+sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ app 10.0.0.1 6379"], 1),
         ] as [([String], Int)]
     )
