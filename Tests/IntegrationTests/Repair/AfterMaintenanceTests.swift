@@ -25,8 +25,7 @@ extension RealClusters {
                 }
                 let scan = try await group.doctor("scan", group[0].name)
                 #expect(scan.exit == 0, "\(scan.text)")
-                let target = try group[0].info("valkey_version") == nil ? "redis-99.0" : "valkey-99.0"
-                let upgrade = try await group.doctor("upgrade", group[0].name, "--to", target)
+                let upgrade = try await group.doctor("upgrade", group[0].name, "--to", group[0].futureRelease())
                 #expect(upgrade.output.contains("rcdoctor drain"), "\(upgrade.text)")
                 #expect(!upgrade.output.contains(/Repair\s+this/), "\(upgrade.text)")
             }

@@ -22,6 +22,8 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["repl-diskless-sync no"] }) { group in
                 try group[0].writeKeys(count: 10, prefix: "key")
                 try expectRefusal(try await backUp(group), naming: "repl-diskless-sync", in: group)
+                // INFO does not tell a save in the first seconds from the start.
+                try await wait(for: "an uptime of 3 s") { try Int(group[0].info("uptime_in_seconds") ?? "") ?? 0 >= 3 }
                 #expect(try await backUp(group, options: "--allow", "destructive").exit == 0)
                 // Now that the server has a file, a newer one does no harm.
                 #expect(try await backUp(group).exit == 0)

@@ -233,7 +233,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a dry run refuses a key that is too large for MIGRATE, and names of nodes are never URIs")
+        @Test(
+            "a dry run refuses a key that is too large for MIGRATE, and names of nodes are never URIs",
+            .server(before: 90_000, because: "Valkey 9.2 migrates slots atomically")
+        )
         func unmovable() async throws {
             try await TestCluster.with(nodes: 3, nodeTimeout: 4000) { cluster in
                 try cluster[2].ask("SETRANGE", TestCluster.key(inSlot: 16383), "\(80 << 20)", "x")

@@ -187,7 +187,7 @@ extension RealClusters {
                 group.dropJournals()
                 let run = try await group.doctor(failover)
                 #expect(run.exit == 0, "\(run.text)")
-                let files = group.members.map { $0.directory.read("redis.conf") ?? "" }
+                let files = group.members.map(\.unquotedConfig)
                 #expect(files.map { $0.contains("replicaof 127.0.0.1 \(group[1].port)") } == [true, false, true])
                 #expect(!files[1].contains("replicaof"))
                 #expect(try await group.doctor("failover", group[0].name, group[1].name).exit == 0)

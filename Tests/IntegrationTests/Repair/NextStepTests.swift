@@ -492,7 +492,10 @@ extension RealClusters {
             }
         }
 
-        @Test("masters that have dropped each other's address meet again")
+        @Test(
+            "masters that have dropped each other's address meet again",
+            .server(before: 90_000, because: "Valkey 9.2 corrects the addresses itself")
+        )
         func noAddress() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { cluster in
                 for index in [0, 1] { cluster[index].kill() }

@@ -84,8 +84,7 @@ extension RealClusters {
                 #expect(
                     try group[master].info("role") == "master" && group[1].keyCount() == 20 && group[2].keyCount() == 20
                 )
-                let file = try #require(group.directory.read("\(group.ports[replica])/redis.conf"))
-                #expect(file.contains("127.0.0.1 \(group.ports[master])"))
+                #expect(group[replica].unquotedConfig.contains("127.0.0.1 \(group.ports[master])"))
             }
         }
     }

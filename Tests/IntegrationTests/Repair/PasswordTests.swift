@@ -106,7 +106,7 @@ extension RealClusters {
                 try await group.succeed(undoRotation)
                 try await group.restart(group.members, password: old)
                 #expect(try group.count(accepting: new) == 0)
-                #expect(group.sentinels[0].directory.read("redis.conf")?.contains("auth-pass main \(old)") == true)
+                #expect(group.sentinels[0].unquotedConfig.contains("auth-pass main \(old)"))
             }
         }
 

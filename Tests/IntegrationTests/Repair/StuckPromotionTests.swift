@@ -52,7 +52,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a rejected promotion is not recommended again, and can be repeated once it is permitted")
+        @Test(
+            "a rejected promotion is not recommended again, and can be repeated once it is permitted",
+            .server(before: 90_000, because: "Valkey 9.2 promotes the replica itself")
+        )
         func rejectedPromotion() async throws {
             try await TestCluster.with { cluster in
                 let shard = try cluster.shards()[1]

@@ -10,8 +10,9 @@ extension RealClusters {
         func order() async throws {
             try await TestCluster.with(settings: ["logfile node.log", "loglevel notice"], examinesHost: true) {
                 cluster in
+                let target = try cluster[0].futureRelease()
                 let run = try await cluster.doctor(
-                    ["upgrade", cluster.names[0], "--to", "redis-99.0", "--program", "/new/server", "--format", "json"]
+                    ["upgrade", cluster.names[0], "--to", target, "--program", "/new/server", "--format", "json"]
                 )
                 #expect(run.exit == 0, "\(run.text)")
                 let upgrade = try PrintedUpgrade(run)

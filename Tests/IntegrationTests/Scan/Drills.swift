@@ -30,7 +30,7 @@ extension TestServer {
     func syncs(from master: TestServer) async throws -> Bool {
         func isUp() throws -> Bool { try info("master_port") == "\(master.port)" && info("master_link_status") == "up" }
         try await wait(for: "\(name) to sync or to be rejected") {
-            try isUp() || log.contains("Unable to AUTH to MASTER")
+            try isUp() || log.contains("Unable to AUTH to ")
         }
         return try isUp()
     }

@@ -8,7 +8,7 @@ extension RealClusters {
         private func summary(of output: RequestedOutput) -> String {
             switch output {
             case .config: "1 server"
-            case .log: "log lines of"
+            case .log: "log line"
             case .info, .replication: "INFO"
             case .nodes: "CLUSTER NODES"
             }

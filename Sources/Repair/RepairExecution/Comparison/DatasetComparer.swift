@@ -83,10 +83,7 @@ package actor DatasetComparer {
         if case .continued(let continuation) = relation, continuation.isProof {
             return .compared(facts(pair, by: continuation))
         }
-        let needs = await [reader.unmetNeed(toRead: pair.source), reader.unmetNeed(toRead: pair.copy)].compactMap(
-            \.self
-        )
-        guard needs.isEmpty else { return .leftOut(needs) }
+        if case let needs = await reader.unmetNeeds(toRead: pair), !needs.isEmpty { return .leftOut(needs) }
 
         var forward = pair.fact(unprovedContainment(of: pair, in: examination))
         var backward = pair.reversed.fact(unprovedContainment(of: pair.reversed, in: examination))
@@ -119,6 +116,8 @@ package actor DatasetComparer {
                 }
             }
         } catch {
+            // A node begins to refuse reads when it notices an outage, which may have been just now.
+            if case let needs = await reader.unmetNeeds(toRead: pair), !needs.isEmpty { return .leftOut(needs) }
             forward.problem = "\(error)"
             backward.problem = forward.problem
         }

@@ -58,6 +58,10 @@ struct DatasetReader {
         return need.flatMap { permission.covers($0) ? nil : $0 }
     }
 
+    func unmetNeeds(toRead pair: DatasetPair) async -> [ComparisonNeed] {
+        await [unmetNeed(toRead: pair.source), unmetNeed(toRead: pair.copy)].compactMap(\.self)
+    }
+
     private func keyDumper(of node: NodeName) -> KeyDumper {
         KeyDumper(connections: connections, node: node, permittedSettings: permission.settings[node] ?? [])
     }

@@ -364,7 +364,8 @@ r_convert() (
             sleep 0.1 2>/dev/null || sleep 1
         done
         pid=
-        grep -qE 'DB index is out of range|more than [0-9]+ databases' "$log" || break
+        # Valkey 9.2 hides the text of the error.
+        grep -qE "DB index is out of range|redacted.* command 'select'|more than [0-9]+ databases" "$log" || break
         rm -f converted.rdb
     done
     # Quoted lines, quoted command names and the messages of modules may be confidential.

@@ -99,7 +99,7 @@ struct RebalancePlanner {
         // A node that has left may have kept its file because its keys were not saved elsewhere.
         let gone = members.removed.filter { !members.isLeaving($0) }.map(\.name)
         let clearsKeptFile = departure.contains { $0.action == .clearFile(.rdb) && gone.contains($0.node) }
-        let unsaved = heirs.filter { clearsKeptFile ? $0.importsIntoRDB > 0 : $0.hasNeverSavedItsImports }
+        let unsaved = heirs.filter { clearsKeptFile ? $0.hasImportedIntoRDB : $0.hasNeverSavedItsImports }
         return unsaved.filter { !targets.contains($0.name) }.map {
             .saveKeys(on: $0.name, origin: .request(.resume), in: examination.language)
         }
@@ -240,20 +240,22 @@ extension RepairStep {
 }
 
 extension NodeSample {
-    /// How many keys a server that relies on its RDB file has imported; zero for any other server.
-    fileprivate var importsIntoRDB: Int {
-        guard let server = ServerState(self), server.savesRDB, !server.writesAOF else { return 0 }
-        return details?.calls(of: ["restore-asking"]) ?? 0
+    private var keysFromMigrate: Int { details?.calls(of: ["restore-asking"]) ?? 0 }
+
+    /// Whether a server that relies on its RDB file has received keys, by MIGRATE or by an atomic migration.
+    fileprivate var hasImportedIntoRDB: Bool {
+        guard let server = ServerState(self), server.savesRDB, !server.writesAOF else { return false }
+        return keysFromMigrate > 0 || server.info.isPositive("total_net_cluster_slot_import_bytes")
     }
 
     /// Whether such a server has imported keys, and has forked to save only for its replicas.
     fileprivate var hasNeverSavedItsImports: Bool {
-        guard let server = ServerState(self), case let imports = importsIntoRDB, imports > 0,
-            details?.calls(of: ["bgsave"]) == 0
-        else { return false }
+        guard let server = ServerState(self), hasImportedIntoRDB, details?.calls(of: ["bgsave"]) == 0 else {
+            return false
+        }
         let info = server.info
         let saves = info.integer("rdb_saves") ?? (info["rdb_last_bgsave_time_sec"] == "-1" ? 0 : .max)
         let diskSyncs = server.value(of: "repl-diskless-sync") == "yes" ? 0 : info.integer("sync_full") ?? 0
-        return saves <= diskSyncs && info.integer("rdb_changes_since_last_save") ?? 0 >= imports
+        return saves <= diskSyncs && info.integer("rdb_changes_since_last_save") ?? 0 >= keysFromMigrate
     }
 }

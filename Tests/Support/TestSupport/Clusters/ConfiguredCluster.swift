@@ -163,7 +163,7 @@ package struct ConfiguredCluster: Sendable {
         let fix = try permissions("`fix` of settings, members and slots")
         let sync = configuration.has(.valkey91) && configuration.has(.dualChannel) ? " +sync" : ""
         return [
-            "user default off", "user admin on >\(password) ~* +@all", "user scanner on >\(password) \(scan)",
+            "user default off ~* +@all", "user admin on >\(password) ~* +@all", "user scanner on >\(password) \(scan)",
             "user repairer on >\(password) \(scan) \(fix)", "masteruser replicator", "masterauth replication-pass",
             "user replicator on >replication-pass +psync +replconf +ping\(sync)",
         ]

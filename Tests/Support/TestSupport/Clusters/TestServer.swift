@@ -40,6 +40,10 @@ package struct TestServer: Sendable, Hashable {
     package var name: String { endpoint.description }
     package var path: String { directory.path }
     package var configFile: String { directory.file("redis.conf") }
+    /// A later release of the same family, as `upgrade --to` names it.
+    package func futureRelease() throws -> String { try info("valkey_version") == nil ? "redis-99.0" : "valkey-99.0" }
+    /// Without quotes, which only some releases put around a host.
+    package var unquotedConfig: String { (directory.read("redis.conf") ?? "").replacing("\"", with: "") }
     /// Its output and its log file.
     package var log: String { output.text + (directory.read("redis.log") ?? "") }
     /// Nil while it is down.
