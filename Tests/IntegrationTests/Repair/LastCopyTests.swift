@@ -364,7 +364,9 @@ extension RealClusters {
                     }
                 }
                 // The owner's successor has replayed the DEL of each moved key, which looks like a client's.
-                let consent = side == 0 ? ["--allow", "destructive", "--confirm", group.names[1]] : []
+                // That is harmless in Valkey, where the successor inherits the open slot.
+                let needsConsent = try side == 0 && group[0].info("valkey_version") == nil
+                let consent = needsConsent ? ["--allow", "destructive", "--confirm", group.names[1]] : []
                 let fix = try await group.doctor(["fix", "--apply", "--yes"] + consent + group.names)
                 let reads = try group.ports.indices.map {
                     try group[$0].askAll((0..<20).map { ["GET", "\(tag)\($0)"] })

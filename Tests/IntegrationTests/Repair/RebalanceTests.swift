@@ -68,7 +68,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a killed removal is finished by the same command, and the replica that stays gets another master")
+        @Test(
+            "a killed removal is finished by the same command, and the replica that stays gets another master",
+            .server(before: 90_000, because: "Valkey 9.2 migrates slots atomically, with fewer commands")
+        )
         func repeated() async throws {
             try await TestCluster.with { cluster in
                 let keys = try cluster.writeKeys(count: 2000)

@@ -48,7 +48,10 @@ extension RealClusters {
             }
         }
 
-        @Test("slots are assigned to the nodes that hold their keys")
+        @Test(
+            "slots are assigned to the nodes that hold their keys",
+            .server(before: 90_000, because: "the nodes of Valkey 9.2 don't stay without slots")
+        )
         func metWithKeys() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
                 try fill(group, count: 300)

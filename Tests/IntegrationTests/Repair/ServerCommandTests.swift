@@ -39,7 +39,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a silent target does not get the source failed over")
+        @Test(
+            "a silent target does not get the source failed over",
+            .server(before: 90_000, because: "a paused Valkey holds CLUSTER SETSLOT, so that no key is sent")
+        )
         func silentTarget() async throws {
             try await TestCluster.with(nodeTimeout: 8_000) { cluster in
                 for slot in 0..<4 { try cluster.cutOffMove(of: slot) }

@@ -1,3 +1,4 @@
+import ClusterModel
 import RESP
 
 extension TestCluster {
@@ -48,7 +49,9 @@ extension TestCluster {
     package func written(_ directive: String) -> [String] {
         members.map { member in
             let lines = directory.read("\(member.port)/redis.conf")?.split(separator: "\n") ?? []
-            let fields = lines.map { $0.split(separator: " ") }.last { $0.first?.lowercased() == directive }
+            let fields = lines.map { $0.split(separator: " ") }.last {
+                $0.first.map { ConfigName.canonical(String($0)) } == ConfigName.canonical(directive)
+            }
             return fields?.dropFirst().joined(separator: " ").filter { $0 != "\"" } ?? ""
         }
     }
