@@ -324,7 +324,7 @@ extension RealClusters {
             .requires(.server(.redis72)),
             arguments: [
                 ("CONFIG SET min-replicas-to-write 1", "would refuse writes"),
-                ("ACL SETUSER app on nopass +get", "--override auth/acl-users-drift"),
+                ("ACL SETUSER app on nopass +get", "ACL SETUSER app"),
             ]
         )
         func blockedDrain(change: String, reason: String) async throws {
@@ -333,7 +333,8 @@ extension RealClusters {
                 _ = try group[0].askAll([change.split(separator: " ").map(String.init), ["CONFIG", "REWRITE"]])
                 let plan = try await group.doctorOnAll("upgrade", "--to", "redis-8.8", "--json")
                 #expect(plan.exit == 1)
-                #expect(plan.output.contains(reason), "\(plan.text)")
+                let notes = try PrintedUpgrade(plan).notes
+                #expect(notes.contains { $0.contains(reason) }, "\(notes)")
             }
         }
 

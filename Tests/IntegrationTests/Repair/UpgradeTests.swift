@@ -17,7 +17,7 @@ extension RealClusters {
                 #expect(run.exit == 0, "\(run.text)")
                 let upgrade = try PrintedUpgrade(run)
                 #expect(upgrade.possible)
-                #expect(upgrade.to == "Redis 99.0")
+                #expect(upgrade.to.lowercased() == target.replacing("-", with: " "))
                 let actions = upgrade.steps.map(\.action)
                 #expect(actions.prefix(3).allSatisfy { $0 == "restart" })
                 #expect(

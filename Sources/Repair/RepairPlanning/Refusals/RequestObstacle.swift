@@ -21,8 +21,8 @@ enum RequestObstacle: Refusal {
         case .unsafeUpgradeStep(let action, let node, let reason):
             language.localized(
                 """
-                The plan ends before \(action.argv.shown) on \(node), because that step is unsafe. \
-                \(lines: reason.text(in: language)) Once that is resolved, run rcdoctor upgrade again.
+                The plan ends before \(action.argv.shown) on \(node), because that step is unsafe. Resolve the \
+                following, then run rcdoctor upgrade again. \(lines: reason.text(in: language))
                 """
             )
         case .unreadFile:
