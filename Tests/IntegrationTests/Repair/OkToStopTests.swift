@@ -93,8 +93,9 @@ extension RealClusters {
             },
             State("running reshard", outcome: .risky, phrase: "slot migration") { group, master, replicas in
                 let (source, target) = (try group.id(of: master), try group.id(of: group.masters()[1]))
+                // The system's redis-cli, because that of Redis 8.10 migrates atomically, and is done at once.
                 let reshard = """
-                    redis-cli --cluster reshard \(master.name) --cluster-from \(source) --cluster-to \(target) \
+                    /usr/bin/redis-cli --cluster reshard \(master.name) --cluster-from \(source) --cluster-to \(target) \
                     --cluster-slots 3000 --cluster-yes --cluster-pipeline 1 >/dev/null 2>&1 &
                     """
                 try master.writeKeys(count: 200_000, prefix: TestCluster.key(inSlot: 0))

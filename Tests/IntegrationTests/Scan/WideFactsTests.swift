@@ -53,12 +53,9 @@ extension RealClusters {
                 #expect(try await count("client WHERE kind = 'replica'") == 3)
                 #expect(try await count("bus_link WHERE direction = 'to' AND peer IS NOT NULL") == 30)
                 #expect(try await count("key_census WHERE searched = 1 AND node = '\(second.name)'") == 1)
-                let strays = try second.hidesKeysOfOtherSlots() ? 0 : 1
-                #expect(
-                    try await count("stray_keys WHERE node = '\(second.name)' AND keys = 1 AND owner = '\(first.name)'")
-                        == strays
-                )
-                #expect(try await count("stray_keys") == strays)
+                let place = try second.hidesKeysOfOtherSlots() ? "hidden = 1" : "owner = '\(first.name)'"
+                #expect(try await count("stray_keys WHERE node = '\(second.name)' AND keys = 1 AND \(place)") == 1)
+                #expect(try await count("stray_keys") == 1)
                 #expect(try await count("advertised_endpoint WHERE source = 'CLUSTER SHARDS'") ?? 0 >= 6)
                 #expect(try await count("command_stat WHERE command = 'acl|setuser' AND calls >= 1") == 6)
                 #expect(try await count("attached_replica WHERE state = 'online' AND member = 1") == 3)
