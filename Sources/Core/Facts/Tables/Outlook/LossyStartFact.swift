@@ -13,8 +13,8 @@ package struct LossyStartFact: Fact {
     package var file: String?
     /// Line in that file.
     package var line: Int?
-    /// For preload, the value of preload-file. For transactions, the ACL rules that the default user needs; NULL if
-    /// that user is enabled, so that more permissions would open the server to its clients.
+    /// The value of preload-file, or for transactions the ACL rules that the default user needs; NULL if that user is
+    /// enabled, so that more permissions would open the server to its clients.
     package var value: String?
 }
 
