@@ -74,7 +74,8 @@ let package = Package(
             imports: "CPcap ClusterBus ClusterModel Facts Keyspace Platform RESP Replication SystemPackage"
         ),
 
-        module("Sources/Diagnose/Derivations", imports: "ClusterModel Facts GRDB Platform Samples"),
+        module("Sources/Diagnose/Deployment", imports: "ClusterModel Facts GRDB Platform Samples"),
+        module("Sources/Diagnose/Derivations", imports: "ClusterModel Deployment Facts GRDB Platform Samples"),
         module("Sources/Diagnose/RuleFormat", imports: "UserText"),
         module(
             "Sources/Diagnose/Rules",
@@ -82,12 +83,12 @@ let package = Package(
         ),
         module(
             "Sources/Diagnose/Diagnosis",
-            imports: "ClusterModel Derivations Facts GRDB Localization RuleFormat Rules Samples UserText"
+            imports: "ClusterModel Deployment Derivations Facts GRDB Localization RuleFormat Rules Samples UserText"
         ),
         module(
             "Sources/Diagnose/Examination",
             imports: """
-                Capture ClusterModel ConfigFiles Derivations Diagnosis Facts HostAccess Hosts Nodes Platform RuleFormat
+                Capture ClusterModel ConfigFiles Deployment Derivations Diagnosis Facts HostAccess Hosts Nodes Platform RuleFormat
                 Rules Samples
                 """
         ),
@@ -98,16 +99,22 @@ let package = Package(
         ),
 
         module(
+            "Sources/Repair/Gate",
+            imports: "ClusterModel Deployment Diagnosis Facts Localization Platform RESP RuleFormat Rules UserText",
+            readsOnlyModel: true
+        ),
+        module(
             "Sources/Repair/RepairPlanning",
             imports: """
-                ClusterModel ConfigFiles Derivations Diagnosis Examination Facts GRDB HostAccess Hosts Localization
-                Nodes Platform RESP RuleFormat Rules Samples ServerConnection UserText
-                """
+                ClusterModel ConfigFiles Deployment Diagnosis Examination Facts Gate HostAccess Hosts Localization Platform
+                RESP RuleFormat Rules ServerConnection UserText
+                """,
+            readsOnlyModel: true
         ),
         module(
             "Sources/Repair/RepairExecution",
             imports: """
-                ClusterModel Derivations Diagnosis Examination Facts HostAccess Hosts Keyspace Localization Nodes
+                ClusterModel Deployment Derivations Diagnosis Examination Facts Gate HostAccess Hosts Keyspace Localization Nodes
                 Platform RESP RepairPlanning Replication RuleFormat Rules Samples SavedData ServerConnection
                 """,
             plugin: "EmbedFiles"
@@ -116,7 +123,7 @@ let package = Package(
         module(
             "Sources/Present/Reports",
             imports: """
-                ClusterModel Derivations Diagnosis Facts GRDB Keyspace Localization Platform RuleFormat Rules Samples
+                ClusterModel Deployment Derivations Diagnosis Facts GRDB Keyspace Localization Platform RuleFormat Rules Samples
                 UserText
                 """,
             plugin: "EmbedFiles"
@@ -125,7 +132,7 @@ let package = Package(
         module(
             "Sources/Present/Watch",
             imports: """
-                Capture ClusterModel Derivations Diagnosis Examination Facts GRDB History Localization NIOCore NIOHTTP1
+                Capture ClusterModel Deployment Derivations Diagnosis Examination Facts GRDB History Localization NIOCore NIOHTTP1
                 NIOPosix NIOSSL Nodes Platform Reports RuleFormat Rules Samples ServerConnection UserText
                 """,
             plugin: "EmbedFiles"
@@ -135,8 +142,8 @@ let package = Package(
         module(
             "Sources/CLI/Commands",
             imports: """
-                ArgumentParser CBuild CSQLite Capture ClusterModel ConfigFiles Derivations Diagnosis Examination Facts
-                History HostAccess Hosts Keyspace Lab Localization Logging Nodes Platform RepairExecution RepairPlanning
+                ArgumentParser CBuild CSQLite Capture ClusterModel ConfigFiles Deployment Derivations Diagnosis Examination Facts
+                Gate History HostAccess Hosts Keyspace Lab Localization Logging Nodes Platform RepairExecution RepairPlanning
                 Reports RuleFormat RuleLoading Rules Samples SavedData ServerConnection UserText Watch
                 """
         ),
@@ -206,14 +213,25 @@ for target in package.targets where target.swiftSettings != nil {
     target.dependencies += indirect.subtracting(direct).sorted().map { .target(name: $0) }
 }
 
-/// - Parameter isParser: whether debug builds optimize the module, because most tests depend on its speed.
-func module(_ path: String, imports: String = "", plugin: String? = nil, isParser: Bool = false) -> Target {
+/// - Parameters:
+///   - isParser: whether debug builds optimize the module, because most tests depend on its speed.
+///   - readsOnlyModel: whether the module must get its answers from `Deployment`, and not from replies or by SQL.
+func module(
+    _ path: String,
+    imports: String = "",
+    plugin: String? = nil,
+    isParser: Bool = false,
+    readsOnlyModel: Bool = false
+) -> Target {
+    // SwiftPM lets a module import any indirect dependency, but the compiler rejects the real name of an aliased one.
+    let aliases = ["Samples", "Nodes", "GRDB"].flatMap { ["-module-alias", "Forbidden\($0)=\($0)"] }
     let optimization = SwiftSetting.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug))
     return .target(
         name: name(of: path),
         dependencies: dependencies(imports),
         path: path,
-        swiftSettings: languageSettings() + (isParser ? [optimization] : []),
+        swiftSettings: languageSettings() + (isParser ? [optimization] : [])
+            + (readsOnlyModel ? [.unsafeFlags(aliases)] : []),
         plugins: plugin.map { [.plugin(name: $0)] }
     )
 }

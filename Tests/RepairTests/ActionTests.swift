@@ -4,6 +4,8 @@ import RuleFormat
 import TestSupport
 import Testing
 
+@testable import Deployment
+@testable import Gate
 @testable import RepairPlanning
 
 @Suite struct ActionGoldenTests {
@@ -38,7 +40,7 @@ import Testing
         let address = PeerAddress(parsedFromCommand: Endpoint(host: "h", port: 1))
         let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), address: address)
         let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
-        let server = ServerStart(executable: "", config: "", directory: "")
+        let server = StartCommand(executable: "", config: "", directory: "")
         let others: [(String, Action)] = [
             ("move slots or keys", .move(SlotMove(.slots, slots: .all, source: node, target: node))),
             ("edit a config file", .onHost(.edit(edit, backup: nil))), ("start a server", .onHost(.start(server))),

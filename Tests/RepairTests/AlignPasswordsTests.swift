@@ -1,10 +1,12 @@
 import ClusterModel
 import Examination
+import Facts
 import RuleFormat
 import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 @testable import Samples

@@ -7,6 +7,8 @@ import Samples
 import TestSupport
 import Testing
 
+@testable import Gate
+
 @Suite struct CommandWordTests {
     private var vault: SecretVault {
         var vault = SecretVault()

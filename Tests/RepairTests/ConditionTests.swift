@@ -5,7 +5,10 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Deployment
+@testable import Gate
 @testable import Nodes
+@testable import RepairExecution
 @testable import RepairPlanning
 @testable import Samples
 

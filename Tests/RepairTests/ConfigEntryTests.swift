@@ -2,6 +2,8 @@ import Foundation
 import RepairPlanning
 import Testing
 
+@testable import Deployment
+
 @Suite struct ConfigEntryTests {
     @Test(
         "plans and journals store an entry as one string",

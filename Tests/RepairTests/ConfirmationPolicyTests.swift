@@ -5,6 +5,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairPlanning
 
 @Suite struct ConfirmationPolicyTests {

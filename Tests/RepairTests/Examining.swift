@@ -7,6 +7,7 @@ import Rules
 import SampleCluster
 
 @testable import Examination
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 @testable import Samples
@@ -25,16 +26,18 @@ struct Examining {
         severity: Severity = .error,
         blocks: [BlockedWork] = [],
         states: [Int: NodeState] = [:],
-        scopeOptions: [String] = []
+        scopeOptions: [String] = [],
+        adjust: (inout LiveSample) -> Void = { _ in }
     ) throws {
         var sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
         sample.commandLine.scopeOptions = scopeOptions
         for (index, node) in sample.nodes.enumerated() {
             sample.nodes[index].state = states[node.endpoint.port] ?? node.state
         }
+        adjust(&sample)
         let store = try FactStore()
         try sample.write(to: store)
-        if !cluster.members.allSatisfy(\.answers) { try Derivations.run(on: store) }
+        try Derivations.run(on: store)
         var rule = SampleRule.rule("a/b", severity: severity, key: [row[0].0], message: "something")
         (rule.fixes, rule.fixKind) = (fixes, kind)
         rule.blocks = blocks

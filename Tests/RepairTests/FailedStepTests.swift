@@ -10,6 +10,7 @@ import SampleCluster
 import Samples
 import Testing
 
+@testable import Gate
 @testable import Nodes
 @testable import RepairExecution
 @testable import RepairPlanning

@@ -5,6 +5,7 @@ import SystemPackage
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 

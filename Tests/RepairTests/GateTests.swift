@@ -8,7 +8,9 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import Derivations
+@testable import Gate
 @testable import RepairPlanning
 
 @Suite struct GateTests {
@@ -25,7 +27,7 @@ import Testing
             node: "h:1",
             info: InfoText(common + "role:master\nmaster_replid:bb\nmaster_repl_offset:0\n")
         )
-        return Gate(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")]))
+        return Gate(Deployment(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")])))
     }
 
     private func plan(_ commands: [(node: String, argv: String)], through gate: Gate) -> RepairPlan {
@@ -63,7 +65,7 @@ import Testing
     func unknown() {
         let steps = plan(
             [("h:3", "CLIENT KILL TYPE normal"), ("h:3", "CONFIG SET a 1 b 2")],
-            through: Gate(copies: Copies())
+            through: Gate(Deployment(copies: Copies()))
         )
         .steps
         #expect(steps.map(\.risk) == [.destructive, .destructive])
@@ -112,7 +114,7 @@ import Testing
         )
         let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
         let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
-        gate.state.nodes["h:2"] = ServerState(InfoText("role:slave\n"), view: view)
+        gate.add("h:2", info: InfoText("role:slave\n"), view: view)
         guard case .impossibleBackup(let copy) = gate.evaluateNewMaster(of: "h:2").refusal else {
             Issue.record("the gate must refuse to overwrite a replica that can't be backed up")
             return
@@ -128,8 +130,8 @@ import Testing
         #expect(gate.evaluateNewMasterOfAnyReplica().mayLoseData)
         #expect(gate.evaluateNewMasterOfAnyReplica().warning(in: .english).contains("h:2 (190 keys"))
         let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
-        gate.state.copies["h:2"] = DataCopy(node: "h:2", info: linked)
-        gate.state.copies["h:2"].master = "h:1"
+        gate.deployment.copies["h:2"] = DataCopy(node: "h:2", info: linked)
+        gate.deployment.copies["h:2"].master = "h:1"
         #expect(!gate.evaluateNewMasterOfAnyReplica().mayLoseData)
     }
 
@@ -148,7 +150,7 @@ import Testing
         var files = DataFiles()
         files.facts = [DataFileFact(node: "h:1", kind: kind, path: "/data", ageSeconds: 60, state: "ok", hasKeys: true)]
         let info = InfoText("role:master\nuptime_in_seconds:9\nrdb_last_load_keys_loaded:0\naof_enabled:0\n")
-        let gate = Gate(copies: Copies([DataCopy(node: "h:1", info: info, files: files)]))
+        let gate = Gate(Deployment(copies: Copies([DataCopy(node: "h:1", info: info, files: files)])))
         #expect(gate.evaluate(.set(setting, .text(value)), on: "h:1").refusal != nil)
     }
 
@@ -177,7 +179,7 @@ import Testing
             rdb_bgsave_in_progress:0
             """
         )
-        let gate = Gate(copies: Copies([DataCopy(node: "h:1", info: info, files: files)]))
+        let gate = Gate(Deployment(copies: Copies([DataCopy(node: "h:1", info: info, files: files)])))
         #expect((gate.evaluate(.set("save", .text("60 1")), on: "h:1").refusal != nil) == isRefused)
     }
 
@@ -192,7 +194,7 @@ import Testing
         let view = ClusterNodes.parse(
             "\(master) h:1@9 master - 0 0 1 connected \(slots)\n\(replica) h:2@9 myself,slave \(master) 0 0 1 connected\n"
         )
-        gate.state.nodes["h:2"] = ServerState(InfoText("role:slave\n"), view: view)
+        gate.add("h:2", info: InfoText("role:slave\n"), view: view)
         let isRefused = gate.evaluate(.set("masterauth", .text("x")), on: "h:2").refusal != nil
         #expect(isRefused == slots.isEmpty)
     }
@@ -204,7 +206,7 @@ import Testing
         var files = DataFiles()
         files.facts = [DataFileFact(node: "h:1", kind: "rdb", path: "/data/d", bytes: 900, state: "ok", hasKeys: true)]
         var gate = Gate(examination)
-        gate.state.observe(DataCopy(node: "h:1", files: files))
+        gate.deployment.copies["h:1"] = DataCopy(node: "h:1", files: files)
         #expect((gate.evaluate(.saveCopy, on: "h:1").refusal != nil) == (freeBytes == 0))
     }
 
@@ -225,27 +227,27 @@ import Testing
     func rollback(keysWithFieldTTLs: Int) {
         var gate = gate()
         let keyspace = "# Keyspace\ndb0:keys=9,keys_with_volatile_items=\(keysWithFieldTTLs)\n"
-        gate.state.nodes["h:1"] = ServerState(InfoText("valkey_version:9.1.0\n" + keyspace), view: nil)
-        gate.state.nodes["h:2"] = ServerState(InfoText("redis_version:7.2.11\n"), view: nil)
+        gate.add("h:1", info: InfoText("valkey_version:9.1.0\n" + keyspace))
+        gate.add("h:2", info: InfoText("redis_version:7.2.11\n"))
         #expect(plan([("h:2", "REPLICAOF h 1")], through: gate).steps.isEmpty == (keysWithFieldTTLs > 0))
     }
 
     @Test("no server gets a master whose data format it can't read", arguments: [("6.2.6", true), ("7.2.11", false)])
     func dataFormat(version: String, isRefused: Bool) {
         var gate = gate()
-        gate.state.nodes["h:1"] = ServerState(InfoText("redis_version:7.2.11\n"), view: nil)
-        gate.state.nodes["h:2"] = ServerState(InfoText("redis_version:\(version)\n"), view: nil)
+        gate.add("h:1", info: InfoText("redis_version:7.2.11\n"))
+        gate.add("h:2", info: InfoText("redis_version:\(version)\n"))
         #expect(plan([("h:2", "REPLICAOF h 1")], through: gate).steps.isEmpty == isRefused)
     }
 
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
     func slotOfOnlyCopy() throws {
         var gate = gate()
-        gate.state.copies["h:3"] = DataCopy(node: "h:3")
+        gate.deployment.copies["h:3"] = DataCopy(node: "h:3")
         let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
         for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
             let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
-            gate.state.nodes[NodeName(name)] = ServerState(InfoText("role:master\n"), view: view)
+            gate.add(NodeName(name), info: InfoText("role:master\n"), view: view)
         }
         #expect(gate.evaluate(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
         #expect(gate.evaluate(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
@@ -257,10 +259,7 @@ import Testing
         let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
         for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
-            gate.state.nodes[NodeName(name)] = ServerState(
-                InfoText(text + "# Keyspace\ndb0:keys=9\n"),
-                view: ClusterNodes.parse(line)
-            )
+            gate.add(NodeName(name), info: InfoText(text + "# Keyspace\ndb0:keys=9\n"), view: ClusterNodes.parse(line))
         }
         let shortage = MemoryShortage.noRoom("h:1", needed: 9_000_000, used: 9_000_000, limit: 12_000_000, evicts: true)
         #expect(gate.evictionByRebalancing == (policy == "noeviction" ? nil : shortage))
@@ -277,9 +276,9 @@ import Testing
         ] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
-            gate.state.nodes[NodeName(name)] = ServerState(info, view: ClusterNodes.parse(line))
+            gate.add(NodeName(name), info: info, view: ClusterNodes.parse(line))
         }
-        let refusal = SlotRefusal.mayDropImportedSlot("h:1", version: try #require(gate.state.nodes["h:1"]?.version))
+        let refusal = SlotRefusal.mayDropImportedSlot("h:1", version: try #require(gate.deployment["h:1"]?.version))
         #expect(gate.migrationLossReason() == (mayLose ? refusal : nil))
         #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
     }
@@ -293,8 +292,8 @@ import Testing
         let info = InfoText(
             "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
         )
-        gate.state.copies["h:3"] = DataCopy(node: "h:3", info: info)
-        gate.state.nodes["h:3"] = ServerState(info, view: nil)
+        gate.deployment.copies["h:3"] = DataCopy(node: "h:3", info: info)
+        gate.add("h:3", info: info)
         let plan = plan(
             [("h:3", "CONFIG SET maxmemory-policy \(policy)"), ("h:3", "CONFIG SET maxmemory 4mb")],
             through: gate
@@ -308,7 +307,7 @@ import Testing
         var gate = gate(masterAnswers: false)
         let info =
             "role:slave\nused_memory:\(used)\nmaxmemory:400\nmaxmemory_policy:allkeys-lru\n# Keyspace\ndb0:keys=9\n"
-        gate.state.nodes["h:2"] = ServerState(InfoText(info), view: nil)
+        gate.add("h:2", info: InfoText(info))
         #expect((gate.evaluate(.failover(.force), on: "h:2").refusal == nil) == (used == 404))
     }
 
@@ -333,16 +332,24 @@ import Testing
         var gate = gate(masterAnswers: masterAnswers)
         let link = "role:slave\nmaster_link_status:down\nmaster_replid:aa\nmaster_repl_offset:5\n"
         for (node, priority) in [("h:3", 0), ("h:4", 100)] {
-            gate.state.copies[NodeName(node)] = DataCopy(
+            gate.deployment.copies[NodeName(node)] = DataCopy(
                 node: NodeName(node),
                 info: InfoText(link + "slave_priority:\(priority)\n# Keyspace\ndb0:keys=190\n")
             )
-            gate.state.copies[NodeName(node)].master = "h:1"
+            gate.deployment.copies[NodeName(node)].master = "h:1"
         }
         var advising = AdviceGate(AdviceFacts(try Examining(SampleCluster()).examination), gate: gate)
         let passed = try ["h:3", "h:4", "h:2"].filter {
             try advising.render(yaml: "[{ text: A, run: REPLICAOF NO ONE }]", node: $0)[0].risk != .destructive
         }
         #expect(passed == (masterAnswers ? [] : ["h:4"]))
+    }
+}
+
+extension Gate {
+    fileprivate mutating func add(_ name: NodeName, info: InfoText, view: ClusterNodes? = nil) {
+        var server = Server(name: name, info: info)
+        server.update(info, view: view)
+        deployment[name] = server
     }
 }

@@ -3,6 +3,7 @@ import Platform
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 

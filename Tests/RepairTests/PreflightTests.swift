@@ -8,6 +8,7 @@ import Samples
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 

@@ -7,6 +7,7 @@ import Samples
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 

@@ -9,6 +9,8 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Deployment
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 @testable import Samples
@@ -32,7 +34,7 @@ import Testing
         let refusal = #expect(throws: PlanningError.self) {
             try LostNodes.plan(lost: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
-        let risk: UnexaminedRisk = early.hasMajority ? .lastDataset : .partition
+        let risk: UnexaminedRisk = early.deployment.hasMajority ? .lastDataset : .partition
         #expect(refusal?.refusals as? [RecoveryObjection] == [.mayBeRunning(["127.0.0.1:9005"], risk: risk)])
 
         let command = try #require(RepairPlanner.plan(examination(silent: silent + [9005])).next?.command)
@@ -71,7 +73,10 @@ import Testing
             sample.nodes[index].details = details
         }
         let examination = try Examining(cluster).with(sample)
-        #expect((Member.all(in: examination).first { $0.name.text == cluster[9002].name }?.signOfLife != nil) == isMade)
+        #expect(
+            (Member.all(in: examination.deployment).first { $0.name.text == cluster[9002].name }?.signOfLife != nil)
+                == isMade
+        )
     }
 
     /// Three hosts, each with a master and the replica of another; the nodes in `states` don't respond.
@@ -87,7 +92,7 @@ import Testing
     @Test("members that don't respond are classified once, in the order of their hosts")
     func classification() throws {
         let absent = try hosts([9001: .refused, 9002: .timedOut, 9006: .unresponsive, 9005: .wrongPassword])
-            .absentMembers
+            .deployment.scan.absentMembers
         #expect(absent.map(\.node) == ["10.0.0.1:9001", "10.0.0.1:9006", "10.0.0.2:9002"])
         #expect(absent.map(\.reason) == [.stopped, .hung, .hostUnreachable])
     }
@@ -96,7 +101,7 @@ import Testing
     func stoppedAndUnreachable() throws {
         let examination = try hosts([9001: .refused, 9002: .timedOut, 9004: .timedOut])
         let plan = RepairPlanner.plan(examination)
-        #expect(!examination.mayBePartitioned)
+        #expect(!examination.deployment.mayBePartitioned)
         #expect(plan.steps.isEmpty)
         #expect(plan.next?.command == "rcdoctor fix 127.0.0.1:9001 --apply --ssh")
     }

@@ -7,6 +7,7 @@ import Synchronization
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 

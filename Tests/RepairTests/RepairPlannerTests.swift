@@ -7,6 +7,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 @testable import Samples

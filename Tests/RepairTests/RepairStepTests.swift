@@ -3,6 +3,8 @@ import RepairPlanning
 import RuleFormat
 import Testing
 
+@testable import Gate
+
 @Suite struct RepairStepTests {
     private func step(_ rule: String, node: String, _ argv: String...) -> RepairStep {
         let run = argv.map { CommandWord.text($0) }

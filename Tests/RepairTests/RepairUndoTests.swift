@@ -8,6 +8,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 
@@ -82,7 +83,7 @@ import Testing
 
     @Test("a start that release 1.3 has recorded with an undo is read, and is irreversible")
     func startOfEarlierRelease() throws {
-        let server = ServerStart(executable: "redis-server", config: "/redis.conf", directory: "/")
+        let server = StartCommand(executable: "redis-server", config: "/redis.conf", directory: "/")
         var start = RepairStep(request: .rule(id: "a/b"), on: "h:1", title: "", action: .onHost(.start(server)))
         let stop = #"{"machine":{"stop":{"_0":{"program":"redis-server","config":"/redis.conf","folder":"/"}}}}"#
         start.undo = Undo(try JSONDecoder().decode(Action.self, from: Data(stop.utf8)))

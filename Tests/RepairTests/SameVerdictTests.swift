@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Facts
 import Localization
@@ -10,6 +11,7 @@ import TestSupport
 import Testing
 
 @testable import Examination
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 @testable import Samples
@@ -29,11 +31,17 @@ import Testing
         var node: NodeName = "127.0.0.1:9001"
         /// What a finding about the replica 127.0.0.1:9004 blocks.
         var blocked: [BlockedWork] = []
+        var fault: Fault?
         let expected: Outcome
 
         var arguments: [String] { command.split(separator: " ").map(String.init) }
         var action: Action { Action(arguments.map(CommandWord.text)) }
-        var testDescription: String { "\(command) \(blocked.map(\.rawValue))" }
+        var testDescription: String { "\(command) \(blocked.map(\.rawValue)) \(fault.map { "\($0)" } ?? "")" }
+    }
+
+    /// What is wrong with the replica 127.0.0.1:9004, or with the master 127.0.0.1:9002 of another shard.
+    enum Fault {
+        case leased, lagging, linkDown, suspectedMaster, masterShuttingDown
     }
 
     enum Policy: CaseIterable {
@@ -63,6 +71,17 @@ import Testing
         Change(command: "FLUSHALL", expected: .destructive),
         Change(command: "CLUSTER FAILOVER", node: replica, expected: .disruptive),
         Change(command: "CLUSTER FAILOVER", node: replica, blocked: [.promotion], expected: .refused),
+        Change(command: "CLUSTER FAILOVER", node: replica, fault: .leased, expected: .refused),
+        Change(command: "CLUSTER FAILOVER", node: replica, fault: .lagging, expected: .refused),
+        Change(command: "CLUSTER FAILOVER", node: replica, fault: .linkDown, expected: .refused),
+        Change(command: "CLUSTER FAILOVER", node: replica, fault: .suspectedMaster, expected: .refused),
+        Change(command: "ACL SETUSER sync off", expected: .refused),
+        Change(command: "ACL SETUSER sync -psync", expected: .refused),
+        Change(command: "ACL SETUSER sync resetpass", expected: .refused),
+        Change(command: "ACL SETUSER sync <for-replicas", expected: .refused),
+        Change(command: "ACL DELUSER sync", expected: .refused),
+        Change(command: "ACL SETUSER sync -flushall", expected: .disruptive),
+        Change(command: "ACL DELUSER app", expected: .disruptive),
         Change(command: "CLUSTER BUMPEPOCH", expected: .safe),
         Change(command: "CLUSTER BUMPEPOCH", blocked: [.topology], expected: .refused),
     ]
@@ -82,6 +101,21 @@ import Testing
             let expectedAdvice = change.expected == .destructive ? .refused : change.expected
             #expect(try advice(change, in: examination) == expectedAdvice, "advice, \(policy)")
         }
+    }
+
+    @Test(
+        "a rebalance, a drain and a stop wait for the same healthy cluster",
+        arguments: [Fault.suspectedMaster, .masterShuttingDown]
+    )
+    func health(fault: Fault) throws {
+        let examination = try examine(Change(command: "PING", fault: fault, expected: .refused), policy: ReportPolicy())
+        let expected: ServiceObstacle =
+            fault == .suspectedMaster ? .suspectedMaster("127.0.0.1:9002") : .shuttingDown("127.0.0.1:9002")
+        for request in [Maintenance.rebalance(RebalanceRequest()), .drain(NodeSelection(nodes: ["127.0.0.1:9001"]))] {
+            let error = #expect(throws: PlanningError.self) { try request.plan(in: examination) }
+            #expect(error?.refusals.map(ServiceObstacle.init) == [expected])
+        }
+        #expect(Gate(examination).evaluateStop(of: [Self.replica]).refusals.map(ServiceObstacle.init) == [expected])
     }
 
     @Test("only the option that names a rule lifts its refusal", arguments: [blockingRule, proposingRule])
@@ -134,8 +168,11 @@ import Testing
         )
     }
 
-    /// The plan of `rcdoctor set`; for other commands, the review that every maintenance plan ends with.
+    /// The plan of `rcdoctor set` or `rcdoctor failover`; for other commands, the review that every maintenance plan ends with.
     private func request(_ change: Change, in examination: Examination) throws -> RepairPlan {
+        if case .failover = change.action {
+            return (try? Maintenance.failover(NodeSelection(nodes: [change.node])).plan(in: examination)) ?? .empty
+        }
         guard case .set(let name, .text(let value)) = change.action, CheckedSetting(named: name) != nil else {
             return PlanReview(of: RepairPlan(steps: [requestedStep(change)]), in: examination).plan
         }
@@ -194,12 +231,28 @@ import Testing
     private func examine(_ change: Change, policy: ReportPolicy, customFile: String? = nil) throws -> Examination {
         var cluster = try SampleCluster()
         for port in 9001...9006 {
-            cluster[port].infoLines = ["# Memory", "used_memory:5000000", "maxmemory:209715200"]
+            let offset = change.fault == .lagging && port == 9001 ? 9_000_000 : 14
+            let history = ["master_replid:\(port % 3 + 1)", "master_repl_offset:\(offset)"]
+            cluster[port].infoLines = history + ["# Memory", "used_memory:5000000", "maxmemory:209715200"]
         }
+        if change.fault == .linkDown { cluster[9004].linkStatus = "down" }
+        if change.fault == .suspectedMaster { cluster[9002].failure = "fail?" }
+        if change.fault == .masterShuttingDown { cluster[9002].infoLines.append("shutdown_in_milliseconds:9000") }
         var sample = LiveSample(nodes: cluster.samples, slotKeys: [])
-        for index in sample.nodes.indices { sample.nodes[index].config = ConfigReply(pairs: Self.settings) }
+        for index in sample.nodes.indices {
+            sample.nodes[index].config = ConfigReply(
+                pairs: Self.settings + [("masteruser", "sync"), ("masterauth", "for-replicas")]
+            )
+            sample.nodes[index].details = DetailFacts(
+                users: ACLRules.users(in: [
+                    "user default on nopass ~* &* +@all", "user sync on >for-replicas >spare ~* +@all",
+                    "user app on >for-clients ~* +@all",
+                ])
+            )
+        }
         let store = try FactStore()
         try sample.write(to: store)
+        try Derivations.run(on: store)
 
         var blocker = SampleRule.rule(Self.blockingRule)
         blocker.blocks = change.blocked
@@ -218,7 +271,7 @@ import Testing
         let outcomes = [(blocker, Self.replica), (proposal, change.node)].map { rule, node in
             RuleOutcome(rule: rule, status: .fired([ResultRow(columns: ["node"], values: [.text(node.text)])]))
         }
-        return Examination(
+        var examination = Examination(
             store: store,
             diagnosis: try Diagnosis(outcomes: outcomes, store: store, policy: policy),
             sample: sample,
@@ -226,5 +279,7 @@ import Testing
             targets: ["127.0.0.1:9001"],
             seconds: 0.1
         )
+        if change.fault == .leased { examination.leasedNodes = [Self.replica] }
+        return examination
     }
 }

@@ -5,6 +5,7 @@ import SampleCluster
 import Samples
 import Testing
 
+@testable import Gate
 @testable import Nodes
 @testable import RepairPlanning
 

@@ -2,6 +2,7 @@ import ClusterModel
 import SampleCluster
 import Testing
 
+@testable import Gate
 @testable import RepairExecution
 @testable import RepairPlanning
 

@@ -3,6 +3,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import RepairExecution
 @testable import RepairPlanning
 

@@ -1,18 +1,17 @@
 tests:
   - name: one is required, none is in sync
     given:
+      write_refusal: [{ node: "h:9001", reason: too_few_replicas }]
       replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
       config:
         - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
         - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
       shard: [{ master: "h:9001", replicas: 1 }]
     expect: [{ node: "h:9001", wanted: 1, good: 0, all_in_sync: 0 }]
-  - name: switched off by a lag of 0
+  - name: the master rejects writes for another reason
     given:
-      replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]
-      config:
-        - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
-        - { node: "h:9001", name: min-replicas-max-lag, value: "0", origin: live }
+      write_refusal: [{ node: "h:9001", reason: out_of_memory }]
+      replication: [{ node: "h:9001", role: master, good_replicas: 1, replicas: 1 }]
       shard: [{ master: "h:9001" }]
     expect: []
   - name: in a capture, no replica is left
@@ -43,17 +42,16 @@ tests:
     expect: []
   - name: the running settings of each master count, and its dead replica is named
     given:
+      write_refusal: [{ node: "h:1", reason: too_few_replicas }]
       replication:
         - { node: "h:1", role: master, good_replicas: 1 }
         - { node: "g:1", role: master, good_replicas: 1 }
-        - { node: "demoted:1", role: slave, good_replicas: 0 }
-      shard: [{ master: "h:1" }, { master: "g:1" }, { master: "demoted:1" }]
+      shard: [{ master: "h:1" }, { master: "g:1" }]
       config:
         - { node: "h:1", name: min-replicas-to-write, value: "2", origin: live }
         - { node: "h:1", name: min-replicas-max-lag, value: "0", origin: /h.conf }
         - { node: "g:1", name: min-replicas-to-write, value: "2", origin: /g.conf }
         - { node: "g:1", name: min-replicas-max-lag, value: "5", origin: live }
-        - { node: "demoted:1", name: min-replicas-to-write, value: "2", origin: live }
       member:
         - { node: "g:3", master: "g:1", answered: 0 }
         - { node: "h:2", master: "h:1", answered: 1 }

@@ -18,9 +18,7 @@ sql: |
   LEFT JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
   LEFT JOIN config AS g ON g.node = r.node AND g.origin = 'live' AND g.name = 'min-replicas-max-lag'
   JOIN shard AS s ON s.master = r.node
-  -- A master counts its good replicas only while both settings are above 0, so it needs at least one.
-  WHERE r.role = 'master' AND r.good_replicas < CAST(COALESCE(c.value, 1) AS INTEGER)
-    AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
+  WHERE r.node IN (SELECT w.node FROM write_refusal AS w WHERE w.reason = 'too_few_replicas')
 message: >-
   {node:node} rejects all writes with NOREPLICAS, because it has too few replicas in sync (min-replicas-to-write is
   {wanted})

@@ -1,63 +1,45 @@
 tests:
-  - name: too few votes, even with a Sentinel that rejects only PING
+  - name: the votes are missing because the peers refuse this Sentinel
     given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 3, down: 0 }]
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 1 }
-        - { node: "s:1", name: main, peer: "s:3", down: 1 }
-      authentication:
-        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
-            name: main, user: peer, result: no_permission, missing: +ping }
-    expect: [{ usable: 2, missing: "s:3" }]
-  - name: Sentinels that reject only PING still vote
-    given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 2, down: 0 }]
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 1 }
-        - { node: "s:1", name: main, peer: "s:3", down: 1 }
-      authentication:
-        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
-            name: main, user: peer, result: no_permission, missing: +ping }
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, down: 0 }]
+      sentinel_vote: [{ node: "s:1", name: main, votes: 1, votes_needed: 2, can_lead: 0, refusing_peers: "s:2, s:3" }]
     expect: []
   - name: three of six are permanently lost, and the master dies
     given:
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 3, votes_needed: 4, can_lead: 0, down_peers: "s:4, s:5, s:6" }
       sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1, has_quorum: 0,
+        - { node: "s:1", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1,
             quorum_word: NOQUORUM }
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 0 }
-        - { node: "s:1", name: main, peer: "s:3", down: 0 }
-        - { node: "s:1", name: main, peer: "s:4", down: 1 }
-        - { node: "s:1", name: main, peer: "s:5", down: 1 }
-        - { node: "s:1", name: main, peer: "s:6", down: 1 }
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
     expect:
       - { name: main, master: "h:1", usable: 3, needed: 4, sentinels: 6, why: down, replica: "h:2", reset_on: null,
           case: master_down }
   - name: one of two has no majority
     given:
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 1, votes_needed: 2, can_lead: 0, down_peers: "s:2" }
+        - { node: "s:2", name: main, votes: 2, votes_needed: 2, can_lead: 1 }
+        - { node: "s:1", name: cache, votes: 2, votes_needed: 2, can_lead: 1 }
       sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0, has_quorum: 0,
+        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 1, down: 0,
             quorum_word: NOQUORUM }
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 1 }
-        - { node: "s:2", name: main, peer: "s:1", down: 0 }
-        - { node: "s:1", name: cache, peer: "s:2", down: 1 }
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
     expect:
       - { name: main, master: "h:1", node: "s:1", usable: 1, needed: 2, why: two, answer: NOQUORUM, replica: null,
           reset_on: "s:1" }
   - name: the quorum is as high as the number of Sentinels
     given:
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 2, votes_needed: 3, can_lead: 0, down_peers: "s:3" }
       sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1, has_quorum: 0,
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 3, down: 1,
             quorum_word: NOQUORUM }
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 0 }
-        - { node: "s:1", name: main, peer: "s:3", down: 1 }
     expect: [{ name: main, usable: 2, needed: 3, why: quorum, majority: 2, nodes: "s:1" }]
   - name: all have one
-    given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 1 }] }
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_vote: [{ node: "s:1", name: main, can_lead: 1 }]
     expect: []
   - name: stated in pasted text or a log (no-quorum)
     given:
@@ -67,12 +49,12 @@ tests:
     expect: [{ case: reported, node: "h:1" }]
   - name: two groups have lost their quorum, and only one has a running replica
     given:
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 1, votes_needed: 2, can_lead: 0, down_peers: "t:1" }
+        - { node: "s:1", name: cart, votes: 1, votes_needed: 2, can_lead: 0 }
       sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 2, down: 1, has_quorum: 0 }
-        - { node: "s:1", name: cart, master: "g:1", sentinels: 1, quorum: 2, down: 1, has_quorum: 0 }
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "t:1", down: 1 }
-        - { node: "u:1", name: cart, peer: "t:1", down: 1 }
+        - { node: "s:1", name: main, master: "h:1", sentinels: 2, quorum: 2, down: 1 }
+        - { node: "s:1", name: cart, master: "g:1", sentinels: 1, quorum: 2, down: 1 }
       member:
         - { node: "h:2", master: "h:1", answered: 1 }
         - { node: "h:3", master: "h:1", answered: 1 }
@@ -97,19 +79,22 @@ tests:
     expect: [{ case: in_files, assumption: no_other_sentinels }]
   - name: one Sentinel is cut off, but the others can elect a leader
     given:
+      sentinel_vote:
+        - { node: "s:1", name: main, can_lead: 0 }
+        - { node: "s:2", name: main, can_lead: 1 }
       sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, has_quorum: 0 }
-        - { node: "s:2", name: main, master: "h:1", sentinels: 3, quorum: 2, has_quorum: 1 }
+        - { node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2 }
+        - { node: "s:2", name: main, master: "h:1", sentinels: 3, quorum: 2 }
     expect: []
   - name: CKQUORUM counts running Sentinels that no longer monitor the master
     given:
-      sentinel: [{ node: "s:1" }, { node: "s:2" }, { node: "s:3" }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, down: 0, has_quorum: 1 }]
-      sentinel_peer:
-        - { node: "s:1", name: main, peer: "s:2", down: 0, hello_age_ms: 60000 }
-        - { node: "s:1", name: main, peer: "s:3", down: 0, hello_age_ms: 60000 }
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 1, votes_needed: 2, can_lead: 0, former_peers: "s:2, s:3" }
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 2, down: 0 }]
     expect: [{ why: left, usable: 1, former: "s:2, s:3" }]
   - name: all three Sentinels respond, and the quorum is four
     given:
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 4, down: 0 }]
+      sentinel_vote:
+        - { node: "s:1", name: main, votes: 3, votes_needed: 4, can_lead: 0 }
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 3, quorum: 4, down: 0 }]
     expect: [{ case: quorum_too_high, why: quorum }]

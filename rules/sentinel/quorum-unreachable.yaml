@@ -5,30 +5,11 @@ obstacles: [no_votes]
 key: [name]
 subjects: { master: shard }
 confirm: 2s
-optional: [authentication]
 sql: |
-  WITH peer AS (
-    SELECT p.node AS node, p.name AS name, p.peer AS peer,
-      -- A Sentinel whose ACL denies only PING is flagged s_down but still votes, so it counts toward the quorum.
-      p.down = 1 AND a.target IS NULL AS is_down, p.down = 1 AND a.target IS NOT NULL AS is_miscounted,
-      -- SENTINEL CKQUORUM also counts a Sentinel that no longer monitors this master (Redis 7.2.11 and 8.8.0,
-      -- Valkey 9.1.0).
-      p.down = 0 AND p.hello_age_ms > 6000 AND p.peer IN (SELECT s.node FROM sentinel AS s)
-        AND (p.peer, p.name) NOT IN (SELECT o.node, o.name FROM sentinel_master AS o) AS has_left
-    FROM sentinel_peer AS p
-    LEFT JOIN authentication AS a
-      ON (a.origin, a.target, a.name, a.variant, a.missing) = (p.node, p.peer, p.name, 'running', '+ping')
+  WITH judged AS (
+    SELECT m.*, v.votes AS usable, v.votes_needed AS needed, v.can_lead, v.down_peers, v.former_peers, v.refusing_peers
+    FROM sentinel_master AS m JOIN sentinel_vote AS v ON v.node = m.node AND v.name = m.name
   ),
-  counted AS (
-    SELECT m.*, MAX(m.quorum, m.sentinels / 2 + 1) AS needed,
-      m.sentinels - COALESCE(SUM(p.is_down OR p.has_left), 0) AS usable,
-      TOTAL(p.is_miscounted OR p.has_left) > 0 AS is_corrected,
-      GROUP_CONCAT(IIF(p.is_down, p.peer, NULL), ', ') AS down_peers,
-      GROUP_CONCAT(IIF(p.has_left, p.peer, NULL), ', ') AS former_peers
-    FROM sentinel_master AS m LEFT JOIN peer AS p ON p.node = m.node AND p.name = m.name
-    GROUP BY m.node, m.name
-  ),
-  judged AS (SELECT c.*, IIF(c.is_corrected, c.usable >= c.needed, c.has_quorum) AS can_lead FROM counted AS c),
   successor AS (
     SELECT r.master AS master, r.node AS node, MAX(COALESCE(p.applied_offset, 0)) AS offset
     FROM member AS r
@@ -53,7 +34,9 @@ sql: |
   FROM judged AS m
   LEFT JOIN successor AS h ON h.master = m.master
   -- One Sentinel that reaches enough others can lead the failover.
-  WHERE m.can_lead = 0 AND m.name NOT IN (SELECT o.name FROM judged AS o WHERE o.can_lead = 1)
+  -- sentinel/peer-refused explains the Sentinels that refuse to vote.
+  WHERE m.can_lead = 0 AND m.refusing_peers IS NULL
+    AND m.name NOT IN (SELECT o.name FROM judged AS o WHERE o.can_lead = 1)
   GROUP BY m.name, m.master
 message: >-
   A failover of the master "{name}" needs {needed:plural(vote)}, but only {usable:plural(Sentinel)} can vote. {why}

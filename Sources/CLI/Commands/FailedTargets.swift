@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Localization
 import Reports
 import Samples

@@ -2,7 +2,7 @@ package import ClusterModel
 package import HostAccess
 package import Platform
 import RESP
-package import Samples
+import Samples
 package import ServerConnection
 
 /// How nodes are reached: credentials, transport, and how long each may take.

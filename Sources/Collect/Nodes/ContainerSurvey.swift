@@ -1,3 +1,4 @@
+import Facts
 package import HostAccess
 import Platform
 import Samples

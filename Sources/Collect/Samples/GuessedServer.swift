@@ -6,15 +6,7 @@ package import Facts
 /// Where passwords are in use, such a server never becomes a node of the sample. Probes, polls, repairs and later scans
 /// take their addresses from those nodes, so none of them can send a password to it, or to an address that it names.
 package struct GuessedServer: Sendable {
-    /// What rcdoctor was looking for; see `GuessedAddressFact.sought`.
-    package enum Sought: String, Sendable {
-        case lostMember = "lost_member"
-        case movedMember = "moved_member"
-        case sentinel
-        case otherPort = "other_port"
-    }
-
-    package let sought: Sought
+    package let sought: SoughtServer
     /// The replies on a connection that was not authenticated.
     package let sample: NodeSample
 
@@ -25,7 +17,7 @@ package struct GuessedServer: Sendable {
         GuessedAddressFact(address: address.description, sought: sought.rawValue, requiresPassword: requiresPassword)
     }
 
-    package init(sought: Sought, sample: NodeSample) {
+    package init(sought: SoughtServer, sample: NodeSample) {
         self.sought = sought
         self.sample = sample
     }

@@ -65,6 +65,9 @@ package struct LiveSample: Sendable {
         return vault
     }
 
+    /// Whether no node has responded in cluster mode.
+    package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
+
     /// Returns the address of the node that reported this ID as its own, if any.
     package func name(of id: NodeID) -> NodeName? {
         nodes.first { $0.id == id }?.name

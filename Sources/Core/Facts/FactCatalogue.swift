@@ -164,7 +164,7 @@ package enum FactCatalogue {
         PastFailureFact.table,
         CounterFact.table,
         ServerStatusFact.table,
-        ClientImpactFact.table, LossyStartFact.table, OutlookFact.table,
+        ClientImpactFact.table, WriteRefusalFact.table, SentinelVoteFact.table, LossyStartFact.table, OutlookFact.table,
         AuthenticationFact.table,
         ConfigDriftFact.table,
         OutputLimitFact.table,

@@ -1,3 +1,4 @@
+package import Deployment
 package import Facts
 package import GRDB
 package import Samples
@@ -20,7 +21,7 @@ package enum Derivations {
     ]
     private static let second: [any Derivation.Type] = [
         UnknownMemberDerivation.self, GhostMemberDerivation.self, AbsentMemberDerivation.self,
-        PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
+        PartitionDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
         AddressClaimDerivation.self,
         ConfigDifferenceDerivation.self,
@@ -35,8 +36,10 @@ package enum Derivations {
 
     /// Fills all derived tables of a store that holds what was collected.
     ///
-    /// - Parameter samples: the nodes whose replies were written to the store; they only save time.
-    package static func run(on store: FactStore, samples: [NodeSample] = []) throws {
+    /// - Parameter samples: the nodes whose replies were written to the store; they save time, and a plan needs them.
+    /// - Returns: the model whose answers are in the last tables.
+    @discardableResult
+    package static func run(on store: FactStore, samples: [NodeSample] = []) throws -> Deployment {
         try store.derive { db, writer in
             try CapturedRecoveries.mark(in: db)
             try addInfoTables(in: db, samples: samples, to: writer)
@@ -52,14 +55,14 @@ package enum Derivations {
             for derivation in last { try add(derivation, in: db, to: writer) }
 
             try writer.add(LossyStartDerivation.derive(from: db, authentication: authentication))
-            try writer.add(CopyDerivation.derive(from: db, samples: samples))
+            let copies = try Copies(db, samples: samples)
+            try writer.add(CopyDerivation.derive(from: copies))
             let timeline = try TimelineDerivation.derive(from: db)
             try writer.add(timeline)
             try writer.add(SequenceDerivation.derive(from: timeline))
-            let nodes = try ClientImpactDerivation.nodes(in: db, samples: samples)
-            let impact = ClientImpact(nodes: nodes)
-            try writer.add(impact.facts)
-            try writer.add(Outlook(db, nodes: nodes, impact: impact, authentication: authentication)?.facts ?? [])
+            let deployment = try Deployment(db, samples: samples, copies: copies, authentication: authentication)
+            try deployment.writeAnswers(to: writer)
+            return deployment
         }
     }
 

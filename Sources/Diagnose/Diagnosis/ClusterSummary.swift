@@ -1,5 +1,6 @@
 import ClusterModel
-package import Derivations
+package import Deployment
+import Derivations
 package import Facts
 import GRDB
 package import RuleFormat
@@ -75,7 +76,7 @@ package struct ClusterSummary: Sendable, Hashable {
             guard let row else { throw DatabaseError(message: "no summary") }
             // Files alone reveal the topology, but not the cluster state.
             if row["at_rest"] { return ClusterSummary(topology: Self.topology(in: row)) }
-            let nodes = try NodeStatus.all(in: db)
+            let nodes = try Server.all(in: db)
             var summary = ClusterSummary(
                 row,
                 counts: NodeCounts(nodes),

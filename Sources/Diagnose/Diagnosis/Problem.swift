@@ -1,4 +1,5 @@
-package import Derivations
+package import Deployment
+import Derivations
 import Facts
 package import RuleFormat
 

@@ -1,6 +1,7 @@
 package import ClusterModel
 import ConfigFiles
-package import Derivations
+package import Deployment
+import Derivations
 package import Diagnosis
 package import Facts
 package import HostAccess
@@ -37,10 +38,6 @@ package struct Examination: Sendable {
     package var hasTemporaryInputs: Bool { !temporaryInputs.isEmpty }
     /// The names under which reports show those inputs; no file has such a path.
     package var temporaryInputs: Set<String> = []
-    /// The index in `sample.nodes` of each node that responded, by name.
-    package let nodeIndices: [NodeName: Int]
-    /// Key counts by node name and slot, for the slots that were counted.
-    package let slotKeys: [NodeName: [Int: Int]]
     /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
     package var lost: Set<NodeName>?
     /// The steps that have recently failed on these nodes, the newest first.
@@ -63,13 +60,6 @@ package struct Examination: Sendable {
     package var slotSizes: SlotSizes?
     /// How suggested commands reach the host of a node.
     package var suggestedShell = HostAccess(.ssh(user: nil, config: nil))
-    private let cache = Cache()
-
-    private final class Cache: Sendable {
-        let copies = Mutex<Copies?>(nil)
-        let absentMembers = Mutex<[AbsentMemberFact]?>(nil)
-        let outlook = Mutex<Outlook??>(nil)
-    }
 
     /// Whether there is something to report: a node responded, returned an error, or logged why it can't serve.
     package var hasResult: Bool {
@@ -77,57 +67,55 @@ package struct Examination: Sendable {
         return explainsStoppedServer || sample.nodes.contains(where: \.isExamined)
     }
 
-    /// The datasets of all nodes; those of `lost` nodes count as erased, unless their files were found.
-    ///
-    /// If the store can't be read, no dataset is known to contain another.
-    package var copies: Copies {
-        var copies = cache.copies.withLock { cached in
-            if let cached { return cached }
-            let stored = withWarningOnFailure("the datasets of the nodes can't be compared") {
-                try store.read { database in try Copies(database, samples: sample.nodes) }
-            }
-            let loaded = stored ?? Copies()
-            cached = loaded
-            return loaded
+    /// The model that the derivations have built; nil if it has to be read from the store.
+    private var derived: Deployment?
+    private let model = Cached<Deployment>()
+
+    /// The model of what was examined; if the store can't be read, it is empty, and so no dataset contains another.
+    package var deployment: Deployment {
+        var deployment = model.value {
+            withWarningOnFailure("the servers and their datasets can't be compared", do: readDeployment) ?? Deployment()
         }
-        guard let lost else { return copies }
-        for node in lost where copies[node].place == .unknown { copies[node].erase() }
-        return copies
+        if let lost { deployment.declareLost(lost) }
+        deployment.scan.leasedNodes = leasedNodes
+        deployment.scan.slotSizes = slotSizes
+        return deployment
     }
 
-    /// Nil unless running nodes were queried; also nil, with a warning, if the store can't be read.
-    package var outlook: Outlook? {
-        cache.outlook.withLock { cached in
-            if let cached { return cached }
-            let loaded = withWarningOnFailure("the users and settings of the nodes can't be compared") {
-                try store.read { database in try Outlook(database, authentication: AuthenticationModel(database)) }
-            }
-            cached = .some(loaded)
-            return loaded
+    private func readDeployment() throws -> Deployment {
+        var deployment = try store.read { db in
+            var deployment = try derived ?? Deployment(db, samples: sample.nodes)
+            try deployment.prepareForPlanning(db, sample: sample)
+            return deployment
         }
+        deployment.scan.isLive = kind == .live
+        deployment.hosts.hasRemoteShell = commandLine.hasRemoteShell
+        deployment.hosts.localNodes = hosts.localNodes
+        deployment.hosts.containers = hosts.containers.mapValues {
+            .init(host: $0.host, settingNames: $0.start.settingNames)
+        }
+        for node in sample.nodes where node.state != .answered {
+            deployment.hosts.stopped[node.name] = hosts.stoppedServer(named: node.name)
+            guard let config = hosts.config(ofStopped: node.name) else { continue }
+            deployment.hosts.startableNodes.insert(node.name)
+            if config.clusterEnabled == true { deployment.hosts.stoppedClusterNodes.insert(node.name) }
+        }
+        return deployment
     }
+
+    /// The options with which printed commands reach the nodes.
+    package var commandLine: ConnectionArguments { sample.commandLine }
 
     /// The datasets between which only the comparison of a repair can decide; empty once a repair has compared them.
     package var undecidedPairs: [DatasetPair] {
-        hasComparedDatasets ? [] : copies.uncomparedPairs.filter(\.isUndecided)
-    }
-
-    /// The rows of `absent_member`, sorted by host; empty, with a warning, if the store can't be read.
-    package var absentMembers: [AbsentMemberFact] {
-        cache.absentMembers.withLock { cached in
-            if let cached { return cached }
-            cached = withWarningOnFailure("the unresponsive nodes can't be classified") {
-                try store.read { database in try AbsentMemberDerivation.derive(from: database) }
-            }
-            return cached ?? []
-        }
+        hasComparedDatasets ? [] : deployment.copies.uncomparedPairs.filter(\.isUndecided)
     }
 
     package init(
         kind: Kind = .live,
         store: FactStore,
         diagnosis: Diagnosis,
-        sample: LiveSample,
+        sample: LiveSample = LiveSample(),
         hosts: HostSample = HostSample(),
         started: String,
         targets: [String],
@@ -144,11 +132,9 @@ package struct Examination: Sendable {
         self.targets = targets
         self.seconds = seconds
         self.snapshot = snapshot
-        slotKeys = sample.keyCountsByNodeAndSlot
-        nodeIndices = sample.indicesOfAnsweredNodes
     }
 
-    init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis) throws {
+    init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis, derived: Deployment?) throws {
         // For a snapshot, this row describes the original scan. A snapshot that was made in memory may lack it.
         let run = try scan.store.run()
         var targets = sources.targets(discoveredFrom: scan.seeds)
@@ -164,24 +150,8 @@ package struct Examination: Sendable {
             seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
+        self.derived = derived
         if let hosts = sources.access.hosts, hosts.containers == nil { suggestedShell = hosts }
         if let inputs = sources.inputs { temporaryInputs = Set(inputs.copies.values) }
-    }
-}
-
-extension LiveSample {
-    fileprivate var keyCountsByNodeAndSlot: [NodeName: [Int: Int]] {
-        var counts: [NodeName: [Int: Int]] = [:]
-        for count in slotKeys { counts[count.node, default: [:]][count.slot] = count.keys }
-        return counts
-    }
-
-    fileprivate var indicesOfAnsweredNodes: [NodeName: Int] {
-        var indices: [NodeName: Int] = [:]
-        for (index, node) in nodes.enumerated() where node.state == .answered {
-            let isFirstOfItsName = indices[node.name] == nil
-            if isFirstOfItsName { indices[node.name] = index }
-        }
-        return indices
     }
 }

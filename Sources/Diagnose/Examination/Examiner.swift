@@ -1,3 +1,4 @@
+import Deployment
 import Derivations
 package import Diagnosis
 import Facts
@@ -5,6 +6,7 @@ import Nodes
 package import RuleFormat
 package import Rules
 import Samples
+import Synchronization
 
 /// Examines a cluster from whatever is available: running nodes, hosts, config files, captures, or a snapshot.
 package struct Examiner: Sendable {
@@ -58,7 +60,7 @@ package struct Examiner: Sendable {
         sources.memory?.remember(result.diagnosis)
         try result.diagnosis.write(to: scan.store)
         scan.sample.releaseFreeMemoryIfLarge()
-        return try Examination(sources, scan: scan, diagnosis: result.diagnosis)
+        return try Examination(sources, scan: scan, diagnosis: result.diagnosis, derived: result.deployment)
     }
 
     /// Runs the stages after the collection: facts, derivations, rules and diagnosis.
@@ -66,7 +68,7 @@ package struct Examiner: Sendable {
     /// - Parameter earlier: the result of the previous pass, which decides what is confirmed; nil in the first pass.
     private func analyze(_ scan: Scan, from sources: Sources, after earlier: PassResult?) async throws -> PassResult {
         try scan.writeFacts(of: sources)
-        let outcomes = try await deriveAndEvaluate(rules, on: scan, from: sources)
+        let (outcomes, deployment) = try await deriveAndEvaluate(rules, on: scan, from: sources)
         let watch = sources.watch?.state
         let fullDiagnosis = try diagnose(outcomes, in: scan.store, watch: watch)
 
@@ -82,20 +84,24 @@ package struct Examiner: Sendable {
             outcomes: outcomes,
             fullDiagnosis: fullDiagnosis,
             diagnosis: diagnosis,
-            hasReachedNode: !scan.sample.isDown || earlier?.hasReachedNode == true
+            hasReachedNode: !scan.sample.isDown || earlier?.hasReachedNode == true,
+            deployment: deployment
         )
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules that are about these kinds of input.
     ///
     /// For a snapshot, a finding that may be transient is kept only if the snapshot confirms it.
-    private func deriveAndEvaluate(_ rules: [Rule], on scan: Scan, from sources: Sources) async throws -> [RuleOutcome]
-    {
+    private func deriveAndEvaluate(_ rules: [Rule], on scan: Scan, from sources: Sources) async throws -> (
+        outcomes: [RuleOutcome], deployment: Deployment?
+    ) {
+        let deployment = Mutex<Deployment?>(nil)
         let store = scan.store
         let available = try AvailableInputs(in: store, from: sources)
         let selectRules = { rules.compactMap { rule in rule.keepingQueries(where: available.areRelevant) } }
         let derive = { @Sendable in
-            try Derivations.run(on: store, samples: scan.sample.nodes)
+            let model = try Derivations.run(on: store, samples: scan.sample.nodes)
+            deployment.withLock { $0 = model }
             try sources.complaint?.write(to: store)
         }
 
@@ -111,8 +117,8 @@ package struct Examiner: Sendable {
             // The engine prepares the queries while the derivations run.
             outcomes = try await RuleEngine(store: store).evaluate(selectRules, after: derive)
         }
-        guard let snapshot = sources.snapshot else { return outcomes }
-        return Confirmation.keep(outcomes, where: snapshot.confirms)
+        let confirmed = sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
+        return (confirmed, deployment.withLock(\.self))
     }
 
     /// - Parameter watch: if set, nodes keep the labels that they had in its last scan.
@@ -130,6 +136,7 @@ package struct Examiner: Sendable {
         try scan.writeFacts(of: sources)
         let ruleIDs = Set(findings.map(\.rule.id))
         let outcomes = try await deriveAndEvaluate(rules.filter { ruleIDs.contains($0.id) }, on: scan, from: sources)
+            .outcomes
         return Confirmation.findingIDs(in: outcomes).isSuperset(of: findings.map(\.id))
     }
 

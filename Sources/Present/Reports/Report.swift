@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Diagnosis
 package import Facts
 package import Localization

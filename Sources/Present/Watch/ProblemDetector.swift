@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Examination
+import Facts
 import Foundation
 import History
 import Localization

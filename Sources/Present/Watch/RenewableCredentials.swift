@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Nodes
 import Platform
 import Samples

@@ -2,6 +2,7 @@ import Capture
 import ClusterModel
 import Diagnosis
 import Examination
+import Facts
 package import Foundation
 package import History
 import Nodes

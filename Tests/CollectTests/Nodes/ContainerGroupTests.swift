@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Testing
 
 @testable import HostAccess

@@ -4,6 +4,7 @@ import Nodes
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import Derivations
 
 @Suite struct AuthenticationModelTests {

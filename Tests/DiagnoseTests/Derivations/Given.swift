@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 
+@testable import Deployment
 @testable import Derivations
 
 /// Facts from which tables are derived.

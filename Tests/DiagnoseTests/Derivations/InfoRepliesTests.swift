@@ -4,6 +4,7 @@ import Nodes
 import Samples
 import Testing
 
+@testable import Deployment
 @testable import Derivations
 
 @Suite struct InfoRepliesTests {

@@ -2,6 +2,7 @@ import Facts
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import Derivations
 
 @Suite struct KeySizeDerivationTests {

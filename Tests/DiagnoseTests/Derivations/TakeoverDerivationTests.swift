@@ -3,6 +3,7 @@ import Facts
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import Derivations
 
 @Suite struct TakeoverDerivationTests {
@@ -36,7 +37,7 @@ import Testing
         try store.add([link ?? self.link("h:4", status: "up")])
         try store.add(config.map { ConfigFact(node: "h:4", name: $0.0, value: $0.1, origin: "live") })
         try store.add(try store.read(ShardDerivation.derive))
-        return try store.read(TakeoverDerivation.derive)
+        return try store.read { try Deployment($0).takeovers["h:1"] ?? [] }
     }
 
     private let factor = [("cluster-replica-validity-factor", "10"), ("repl-ping-replica-period", "10")]

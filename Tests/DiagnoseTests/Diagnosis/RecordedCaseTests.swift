@@ -7,6 +7,8 @@ import RuleFormat
 import TestSupport
 import Testing
 
+@testable import Deployment
+
 @Suite struct RecordedCaseGoldenTests {
     @Test(
         "the facts of a real scan give the same findings and causes",

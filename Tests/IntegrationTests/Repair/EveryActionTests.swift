@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Examination
 import Foundation
+import Gate
 import Nodes
 import RESP
 import RuleFormat
@@ -93,7 +95,7 @@ extension RealClusters {
             let replica = group[1]
             try await sender.send(.shutDown(.plain("SHUTDOWN", "NOSAVE")), to: replica, mayBeRejected: true)
             try await wait(for: "the exit") { replica.processID == nil }
-            let start = ServerStart(executable: executable.path, config: replica.configFile, directory: replica.path)
+            let start = StartCommand(executable: executable.path, config: replica.configFile, directory: replica.path)
             try await sender.send(.onHost(.start(start)), to: replica)
             try await wait(for: "the sync") { try replica.info("master_link_status") == "up" }
         }

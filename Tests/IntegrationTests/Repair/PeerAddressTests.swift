@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Examination
+import Gate
 import HostAccess
 import Nodes
 import RESP
@@ -79,8 +81,8 @@ import Testing
                     Endpoint(host: receiverRoute.rawValue, port: receiver.port),
                 ]
                 let examination = try await examine(seeds)
-                let subject = try #require(examination.member(NodeName(seeds[0])))
-                let target = try #require(examination.member(NodeName(seeds[1])))
+                let subject = try #require(examination.deployment.running(NodeName(seeds[0])))
+                let target = try #require(examination.deployment.running(NodeName(seeds[1])))
                 let gate = Gate(examination)
                 for action in try actions(giving: subject, to: target, in: examination) {
                     #expect(action.address?.port == server.port)
@@ -103,15 +105,15 @@ import Testing
     }
 
     /// The cases for which `Action.address` is not nil.
-    private func actions(giving server: NodeSample, to receiver: NodeSample, in examination: Examination) throws
+    private func actions(giving server: Server, to receiver: Server, in examination: Examination) throws
         -> [Action]
     {
-        if server.nodes != nil {
-            let address = examination.peerAddress(of: server, for: receiver.name, purpose: .membership)
-            let move = try #require(examination.move(.slots, slots: SlotSet(slots: [0]), from: receiver, to: server))
+        if server.view != nil {
+            let address = examination.deployment.peerAddress(of: server, for: receiver.name, purpose: .membership)
+            let move = try #require(examination.deployment.move(.slots, slots: SlotSet(slots: [0]), from: receiver, to: server))
             return [.meet(server, at: address), .move(move)]
         }
-        let address = examination.peerAddress(of: server, for: receiver.name, purpose: .replication)
+        let address = examination.deployment.peerAddress(of: server, for: receiver.name, purpose: .replication)
         let edit = FileStep(
             rule: "a/b",
             finding: "1",

@@ -10,6 +10,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
+@testable import Deployment
 @testable import Reports
 
 @Suite struct HTMLReportTests {

@@ -8,6 +8,8 @@ import RuleFormat
 import SampleCluster
 import Testing
 
+@testable import Deployment
+
 /// The opening sentence claims what was proved, and no more.
 @Suite struct HeadlineTests {
     private func rule(_ severity: Severity, effect: ClientEffect) -> Rule {
@@ -28,7 +30,7 @@ import Testing
             )
             try $0.execute(sql: "DELETE FROM client_impact")
         }
-        try store.add(store.read { try ClientImpactDerivation.derive(from: $0) })
+        try store.add(store.read { try Deployment($0).impact.facts })
         return try SampleReport.report(store, rules: rules)
     }
 

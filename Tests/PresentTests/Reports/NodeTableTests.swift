@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Localization
 import Nodes
 import Rules
@@ -6,6 +7,7 @@ import SampleCluster
 import Samples
 import Testing
 
+@testable import Deployment
 @testable import Derivations
 @testable import Reports
 
@@ -89,9 +91,9 @@ import Testing
     @Test("as in a scan, a node that requires a password has responded, and a master without slots is not counted")
     func counts() {
         let nodes = [
-            NodeStatus(address: "a:1", role: .master, slots: .all, connection: .answered),
-            NodeStatus(address: "b:1", role: .master, slots: SlotSet(), connection: .answered),
-            NodeStatus(address: "c:1", role: .replica, master: "a:1", slots: SlotSet(), connection: .noPassword),
+            server("a:1", role: .master, slots: .all, connection: .answered),
+            server("b:1", role: .master, slots: SlotSet(), connection: .answered),
+            server("c:1", role: .replica, master: "a:1", slots: SlotSet(), connection: .noPassword),
         ]
         let text = text(NodeTable(nodes: nodes, labels: NodeLabels()))
         #expect(text.hasPrefix("3 of 3 nodes responded   master with 1 replica"), "\(text)")
@@ -100,9 +102,21 @@ import Testing
     @Test("replicas that replicate from each other are listed once, and control characters are escaped")
     func hostile() {
         let names = ["a\u{1B}[2J:1", "b\nforged:1"]
-        let nodes = zip(names, names.reversed()).map { NodeStatus(address: $0, role: .replica, master: $1) }
+        let nodes = zip(names, names.reversed()).map { server($0, role: .replica, master: $1) }
         let table = NodeTable(nodes: nodes, labels: NodeLabels())
         #expect(table.shards.map(\.count) == [2])
         #expect(!text(table).contains("\u{1B}") && !text(table).contains("\nforged"))
     }
+}
+
+private func server(
+    _ address: String,
+    role: Role,
+    master: String? = nil,
+    slots: SlotSet? = nil,
+    connection: NodeState? = nil
+) -> Server {
+    var server = Server(name: NodeName(address))
+    (server.role, server.master, server.listedSlots, server.connection) = (role, master, slots, connection)
+    return server
 }

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Facts
 import Nodes
 package import Samples
 

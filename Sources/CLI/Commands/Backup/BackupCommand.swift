@@ -83,7 +83,7 @@ struct BackupCommand: ResultCommand, ClusterFlags {
         let examination = try await scanner.examine(scanner.seeds(of: cluster), isOnlyForPlan: true)
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
 
-        let plan = try BackupPlan(examination, allowsHarm: allow == .destructive)
+        let plan = BackupPlan(examination, allowsHarm: allow == .destructive)
         let manifest = try await save(plan, of: examination, access: scanner.access, in: path)
         switch output.format {
         case .json: Output.result(try manifest.json())

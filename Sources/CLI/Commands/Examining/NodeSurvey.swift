@@ -1,5 +1,6 @@
 import ClusterModel
 import Examination
+import Facts
 import HostAccess
 import Hosts
 import Nodes

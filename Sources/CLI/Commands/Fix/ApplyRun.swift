@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import Nodes
 import RepairExecution
@@ -167,7 +169,7 @@ struct ApplyRun {
         }
 
         scanner.access.learnPasswords(from: examination, for: plan)
-        scanner.knownMembers = examination.groupMembers
+        scanner.knownMembers = examination.deployment.groupMembers
         let remainingSeeds = examination.seedsForRescans(from: seeds)
         let unlistedReplicas = try await run(plan, from: examination, seeds: remainingSeeds)
         guard unlistedReplicas.isEmpty else { return try await replan(plan, seeds: remainingSeeds + unlistedReplicas) }

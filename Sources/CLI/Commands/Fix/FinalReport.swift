@@ -3,6 +3,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
+import Gate
 import Localization
 import Nodes
 import RepairExecution

@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RepairPlanning
 import Reports

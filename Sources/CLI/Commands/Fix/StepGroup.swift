@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import RepairPlanning
 
 /// Consecutive steps shown as one plan entry: the same command on several nodes, or the parts of one migration.

@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Examination
+import Facts
 import Localization
 import Nodes
 import RepairExecution

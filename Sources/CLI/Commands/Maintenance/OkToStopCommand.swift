@@ -3,6 +3,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
+import Gate
 import HostAccess
 import Localization
 import Nodes
@@ -85,7 +86,7 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
             let examination = try await poll.examine(seeds, with: scanner)
             let selection = try await NodeSelection(arguments: Array(names), in: examination)
             let saved = await SaveMarks.savedParts(of: selection.nodes, in: examination, access: scanner.access)
-            let check = try StopCheck(selection, willRestart: restartCheck, saved: saved, in: examination)
+            let check = StopAnswer(selection, willRestart: restartCheck, saved: saved, in: examination)
             if let reason = check.reasons.first,
                 await poll.waits(
                     because: examination.diagnosis.labels.applied(to: reason.text(in: languageFlags.language))
@@ -102,7 +103,7 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
         }
     }
 
-    private func text(_ check: StopCheck, labels: NodeLabels) -> String {
+    private func text(_ check: StopAnswer, labels: NodeLabels) -> String {
         let style = languageFlags.style()
         func entries(_ label: String, texts: [String]) -> String {
             texts.map {
@@ -125,7 +126,7 @@ struct OkToStopCommand: ResultCommand, ClusterFlags {
             + (check.next?.text(style, labels: labels) ?? "")
     }
 
-    private func json(_ check: StopCheck) -> JSONValue {
+    private func json(_ check: StopAnswer) -> JSONValue {
         let next = check.next.map { step -> JSONValue in
             ["precondition": .string(step.text), "command": step.command.map(JSONValue.string) ?? .null]
         }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import Platform
 import RepairPlanning

@@ -1,5 +1,6 @@
 import Examination
 import Foundation
+import Gate
 import Localization
 import RepairPlanning
 

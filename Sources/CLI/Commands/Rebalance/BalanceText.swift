@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RepairPlanning
 import Reports
@@ -10,7 +12,7 @@ import Samples
 /// The slots and the memory of each master, as they are and as some migrations would leave them.
 struct BalanceText {
     private let moves: [SlotMove]
-    private let masters: [NodeSample]
+    private let masters: [Server]
     private let sizes: SlotSizes
     private let examination: Examination
     private let style: TerminalStyle
@@ -20,8 +22,8 @@ struct BalanceText {
         guard let sizes = examination.slotSizes else { return nil }
         let moves = steps.compactMap(\.move).filter { $0.kind == .slots }
         let targets = Set(moves.map(\.target.node))
-        masters = examination.sample.nodes.filter {
-            $0.nodes?.myself?.isMaster == true && !$0.servedSlots.isEmpty || targets.contains($0.name)
+        masters = examination.deployment.queried.filter {
+            $0.isClusterMaster && !$0.servedSlots.isEmpty || targets.contains($0.name)
         }.sorted { $0.name < $1.name }
         self.moves = moves
         self.sizes = sizes
@@ -36,10 +38,10 @@ struct BalanceText {
         let rows = masters.map { master in
             let before = master.servedSlots
             let after = slotsAfterwards(of: master)
-            let used = master.info?.integer("used_memory") ?? 0
+            let used = master.memory ?? 0
             let usedAfter = max(0, used.minus(sizes.bytes(in: before)).plus(sizes.bytes(in: after)))
             // The slots were measured before the first step, so the totals come from the latest scan.
-            let keys = master.info?.databases.values.reduce(0) { $0.plus($1) } ?? 0
+            let keys = master.keys
             let keysAfter = after.isEmpty ? 0 : max(0, keys.minus(sizes.keys(in: before)).plus(sizes.keys(in: after)))
             return [
                 examination.diagnosis.labels[master.name],
@@ -81,7 +83,7 @@ struct BalanceText {
         return "\n" + TerminalText.paragraph(text, indent: 2, width: style.width) + "    \(command)\n"
     }
 
-    private func slotsAfterwards(of master: NodeSample) -> SlotSet {
+    private func slotsAfterwards(of master: Server) -> SlotSet {
         moves.reduce(master.servedSlots) { slots, move in
             move.target.node == master.name ? slots.union(move.slots) : slots.subtracting(move.slots)
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Capture
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
 import Foundation
@@ -144,7 +145,7 @@ struct WatchCommand: AsyncParsableCommand, ClusterFlags {
                 while await plan.clock.wait(for: pause), let round = await watch.scan() {
                     let events = round.events.filter { $0.outage == nil }
                     if recordedMembers?.isEmpty != false {
-                        let members = round.nodes?.nodes.flatMap { [$0.address, $0.id].compactMap(\.self) } ?? []
+                        let members = round.nodes?.nodes.flatMap { [$0.address, $0.listedID].compactMap(\.self) } ?? []
                         if members != recordedMembers { RecentClusters.record(seeds, members: members) }
                         recordedMembers = members
                     }

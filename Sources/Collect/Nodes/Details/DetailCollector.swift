@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import RESP
 import Samples
 import ServerConnection

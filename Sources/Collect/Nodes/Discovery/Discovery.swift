@@ -26,7 +26,7 @@ struct Discovery {
     enum Step {
         case query(Endpoint)
         /// Queries an address without credentials.
-        case guess(Endpoint, GuessedServer.Sought)
+        case guess(Endpoint, SoughtServer)
         case probeBus(node: NodeSample, target: Endpoint)
         case rescan(NodeSample)
         /// Waits on a server for the hello message of a Sentinel that no other Sentinel lists.
@@ -358,7 +358,7 @@ extension Discovery {
     }
 
     /// Queries the trusted addresses like members, and the others without credentials.
-    private mutating func guess(_ addresses: [Endpoint], for sought: GuessedServer.Sought) -> [Step] {
+    private mutating func guess(_ addresses: [Endpoint], for sought: SoughtServer) -> [Step] {
         var steps: [Step] = []
         for address in addresses where canTry(address) {
             if trusts(guess: address) {

@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Samples
 import ServerConnection
 
@@ -6,7 +7,7 @@ extension GuessedServer {
     /// Queries a guessed address without credentials.
     static func query(
         _ address: Endpoint,
-        for sought: Sought,
+        for sought: SoughtServer,
         access: ClusterAccess,
         until deadline: ContinuousClock.Instant
     ) async -> GuessedServer {

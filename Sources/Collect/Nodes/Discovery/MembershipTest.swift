@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Samples
 
 /// Decides how a server at an address that no node lists is related to the members.

@@ -157,7 +157,7 @@ struct NodeVisitor: Sendable {
     }
 
     /// Queries a guessed address without credentials.
-    func guess(_ address: Endpoint, for sought: GuessedServer.Sought) async -> GuessedServer {
+    func guess(_ address: Endpoint, for sought: SoughtServer) async -> GuessedServer {
         let wasQueued = await pool.acquirePermit()
         let deadline = deadline(wasQueued: wasQueued)
         let server = await GuessedServer.query(address, for: sought, access: access, until: deadline)

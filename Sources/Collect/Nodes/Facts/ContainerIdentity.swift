@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Foundation
 import HostAccess
 import Samples

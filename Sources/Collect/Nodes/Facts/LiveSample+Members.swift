@@ -1,10 +1,8 @@
 import ClusterModel
+import Facts
 package import Samples
 
 extension LiveSample {
-    /// Whether no node has responded in cluster mode.
-    package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
-
     /// Whether no connection could be opened to any node; a hostname that does not resolve does not count as down.
     package var isDown: Bool { nodes.allSatisfy { $0.state.isSilent && $0.state != .unresolvable } }
 

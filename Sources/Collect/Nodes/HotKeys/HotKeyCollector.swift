@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import Keyspace
 import Platform
 package import Samples

@@ -64,6 +64,13 @@ package struct ACLRules: Sendable, Hashable {
         for rule in rules { apply(rule) }
     }
 
+    /// This user after ACL SETUSER with these arguments.
+    package func applying(_ rules: [String]) -> ACLRules {
+        var user = self
+        for rule in rules { user.apply(rule) }
+        return user
+    }
+
     package var passwordCount: Int { hashes.count }
 
     /// Its passwords, as a value that can be compared and never printed; nil if it has none.

@@ -1,3 +1,4 @@
+import Deployment
 package import Facts
 package import GRDB
 

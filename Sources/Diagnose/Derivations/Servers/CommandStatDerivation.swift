@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 
 /// `cmdstat_get:calls=5,usec=10,…` in INFO commandstats.

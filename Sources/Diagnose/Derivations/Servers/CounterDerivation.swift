@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 import GRDB
 import Samples

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 
 /// `errorstat_MOVED:count=5` in INFO errorstats (6.2 on).

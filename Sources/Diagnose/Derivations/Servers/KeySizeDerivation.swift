@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 
 /// `db0_distrib_strings_sizes:1=1,4=2,1K=8` and `db0_distrib_hashes_items:2=1` in INFO keysizes (Redis 8.0 on).

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 
 /// `db0:keys=5,expires=0,avg_ttl=0` in INFO keyspace, one row for each database.

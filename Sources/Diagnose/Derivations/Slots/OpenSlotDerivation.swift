@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 package import Facts
 package import GRDB
 

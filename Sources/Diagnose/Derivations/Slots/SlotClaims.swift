@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import GRDB
 
 /// The slots that each master claims; for a master that reported no view, the majority view is used.

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Facts
 
 /// Nodes whose slot map differs from what the owners claim.

@@ -1,3 +1,4 @@
+import Deployment
 import Diagnosis
 import RuleFormat
 import Rules
@@ -12,6 +13,8 @@ struct PassResult {
     var diagnosis: Diagnosis
     /// Whether any full pass has reached a node.
     var hasReachedNode: Bool
+    /// Nil if the store has several independent deployments.
+    var deployment: Deployment?
     /// Whether a later pass queried a subset of the nodes, and found all its findings again.
     var isConfirmedBySubset = false
 

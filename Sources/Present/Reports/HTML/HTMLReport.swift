@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Localization
 import RuleFormat

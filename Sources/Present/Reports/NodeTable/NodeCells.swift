@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Facts
 import Localization
@@ -82,8 +83,8 @@ struct NodeCells {
         cells[.role] = Cell(role(of: entry))
         cells[.state] = Cell(state(of: node), isAbnormal: ![.up, .notChecked].contains(node.state))
         cells[.group] = Cell(node.sentinelGroups.isEmpty ? nil : node.sentinelGroups.joined(separator: ","))
-        cells[.slots] = Cell(node.role == .master ? node.slots.map { "\($0.count)" } : nil)
-        cells[.keys] = Cell(node.keys.map(Self.count))
+        cells[.slots] = Cell(node.role == .master ? node.listedSlots.map { "\($0.count)" } : nil)
+        cells[.keys] = Cell(node.reportedKeys.map(Self.count))
         if let memory = node.memory {
             let limit = node.maxMemory.map { "/" + Self.bytes($0) } ?? ""
             cells[.memory] = Cell(Self.bytes(memory) + limit, isAbnormal: Self.isNear(memory, limit: node.maxMemory))
@@ -113,7 +114,7 @@ struct NodeCells {
         }
     }
 
-    private func state(of node: NodeStatus) -> String {
+    private func state(of node: Server) -> String {
         switch node.state {
         case .up: language.localized("up")
         case .down: language.localized("down")

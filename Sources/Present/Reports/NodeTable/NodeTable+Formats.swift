@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Derivations
+import Facts
 package import Localization
 import RuleFormat
 import Rules
@@ -100,7 +102,7 @@ extension NodeTable {
             }
             let node = row.entry.node
             return """
-                <tr class="depth-\(min(row.entry.depth, 2))"><th scope="row" title="\(HTML.text(node.id ?? ""))">\
+                <tr class="depth-\(min(row.entry.depth, 2))"><th scope="row" title="\(HTML.text(node.listedID ?? ""))">\
                 <code>\(HTML.name(labels[node.address]))</code></th>\(values.joined())</tr>
                 """
         }
@@ -129,15 +131,16 @@ extension NodeTable {
     /// The array `nodes` of `fixtures/schema/report-1.schema.json`.
     var json: JSONValue { .array(shards.joined().map { json(of: $0.node) }) }
 
-    private func json(of node: NodeStatus) -> JSONValue {
+    private func json(of node: Server) -> JSONValue {
         let texts: [String: String?] = [
-            "address": node.address, "pod": labels.pod(of: node.address), "id": node.id, "role": node.role?.rawValue,
+            "address": node.address, "pod": labels.pod(of: node.address), "id": node.listedID,
+            "role": node.role?.rawValue,
             "master": node.role == .replica ? node.master : nil, "state": node.state.rawValue,
-            "connection": node.connection?.rawValue, "slot_ranges": node.slots?.description,
+            "connection": node.connection?.rawValue, "slot_ranges": node.listedSlots?.description,
             "version": node.version?.description,
         ]
         let numbers: [String: Int?] = [
-            "slots": node.slots?.count, "keys": node.keys, "memory_bytes": node.memory,
+            "slots": node.listedSlots?.count, "keys": node.reportedKeys, "memory_bytes": node.memory,
             "maxmemory_bytes": node.maxMemory, "ops_per_second": node.commandsPerSecond, "clients": node.clients,
             "lag_bytes": node.lag, "uptime_seconds": node.uptimeSeconds,
         ]

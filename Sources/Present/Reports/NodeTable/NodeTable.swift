@@ -1,5 +1,6 @@
 import ClusterModel
-package import Derivations
+package import Deployment
+import Derivations
 package import Facts
 package import Rules
 package import Samples
@@ -8,13 +9,13 @@ package import Samples
 package struct NodeTable: Sendable {
     /// A node at its place in the table.
     struct Entry {
-        let node: NodeStatus
+        let node: Server
         /// 0 for the first node of a shard, 1 for its replicas, and 2 or more for chained replicas.
         let depth: Int
     }
 
     /// Sorted by first slot, then by address; Sentinels come last.
-    package private(set) var nodes: [NodeStatus]
+    package private(set) var nodes: [Server]
     let labels: NodeLabels
 
     /// The most nodes that fit on a screen together with other output.
@@ -22,19 +23,19 @@ package struct NodeTable: Sendable {
 
     /// Creates the table from the replies of nodes, without a fact store.
     package init(_ sample: LiveSample, labels: NodeLabels) {
-        self.init(nodes: NodeStatus.all(in: sample), labels: labels)
+        self.init(nodes: Server.all(in: sample), labels: labels)
     }
 
     /// Creates the table from the facts of an examination.
     ///
     /// - Throws: `DatabaseError` if the store cannot be read.
     package init(_ store: FactStore, samples: [NodeSample] = [], labels: NodeLabels) throws {
-        self.init(nodes: try store.read { try NodeStatus.allWithReplies(in: $0, samples: samples) }, labels: labels)
+        self.init(nodes: try store.read { try Server.allWithReplies(in: $0, samples: samples) }, labels: labels)
     }
 
-    init(nodes: [NodeStatus], labels: NodeLabels) {
+    init(nodes: [Server], labels: NodeLabels) {
         let keys = nodes.map { node in
-            (node.role == .sentinel ? Int.max : node.slots?.first { _ in true } ?? HashSlot.count, node.address)
+            (node.role == .sentinel ? Int.max : node.listedSlots?.first { _ in true } ?? HashSlot.count, node.address)
         }
         self.nodes = nodes.indices.sorted { keys[$0] < keys[$1] }.map { nodes[$0] }
         self.labels = labels
@@ -47,7 +48,7 @@ package struct NodeTable: Sendable {
     package mutating func update(with sample: LiveSample, rates: [String: Double]) {
         let replies = Dictionary(grouping: sample.nodes, by: \.name)
         for (index, node) in nodes.enumerated() where node.connection != nil {
-            nodes[index].info = replies[NodeName(node.address)]?.first?.info
+            nodes[index].update(replies[node.name]?.first?.info, view: nil)
             // A poll lists no clients, and uses one connection.
             if replies[NodeName(node.address)]?.first?.details == nil { nodes[index].ownConnections = 1 }
             // The first round of a watch has only the rates of its scan.
@@ -90,10 +91,10 @@ package struct NodeTable: Sendable {
     ///
     /// Nil outside a cluster.
     var slotCounts: (unassigned: Int, unavailable: Int, disputed: Int)? {
-        guard nodes.contains(where: { $0.slots != nil }) else { return nil }
+        guard nodes.contains(where: { $0.listedSlots != nil }) else { return nil }
         var assigned = SlotSet()
         var disputed = SlotSet()
-        for slots in nodes.filter(\.ownsSlots).compactMap(\.slots) {
+        for slots in nodes.filter(\.ownsSlots).compactMap(\.listedSlots) {
             disputed.formUnion(assigned.intersection(slots))
             assigned.formUnion(slots)
         }

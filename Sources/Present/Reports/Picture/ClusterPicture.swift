@@ -1,3 +1,4 @@
+import Deployment
 import Derivations
 import Facts
 import GRDB
@@ -7,7 +8,7 @@ import Rules
 struct ClusterPicture: Sendable {
     let table: NodeTable
     /// The masters that own slots, in the order of their slots; empty outside a cluster.
-    let owners: [NodeStatus]
+    let owners: [Server]
     let slots: [SlotSegment]
     let openSlots: [PictureOpenSlot]
     let views: ViewMatrix?
@@ -16,7 +17,7 @@ struct ClusterPicture: Sendable {
     init?(_ store: FactStore, labels: NodeLabels = NodeLabels()) throws {
         table = try NodeTable(store, labels: labels)
         guard !table.nodes.isEmpty else { return nil }
-        let members = table.nodes.filter { $0.id != nil }
+        let members = table.nodes.filter { $0.listedID != nil }
         let owners = members.filter(\.ownsSlots)
         self.owners = owners
         slots = try store.read { try SlotSegment.all(owners, in: $0) }

@@ -1,3 +1,4 @@
+import Deployment
 import Derivations
 import Facts
 
@@ -10,7 +11,7 @@ struct SlotMap {
     /// Nil where no master with slots is known.
     init?(_ store: FactStore) throws {
         let map = try store.read { db -> SlotMap? in
-            let masters = try NodeStatus.all(in: db).filter(\.ownsSlots)
+            let masters = try Server.all(in: db).filter(\.ownsSlots)
             guard !masters.isEmpty else { return nil }
             let dead = masters.indices.filter { masters[$0].hasFailed }
             return SlotMap(segments: try SlotSegment.all(masters, in: db), deadShards: Set(dead))

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Derivations
 import GRDB
 
@@ -17,10 +18,10 @@ package struct SlotSegment: Sendable, Hashable {
     package let last: Int
     package let kind: Kind
 
-    static func all(_ owners: [NodeStatus], in db: Database) throws -> [SlotSegment] {
+    static func all(_ owners: [Server], in db: Database) throws -> [SlotSegment] {
         var kinds = [Kind](repeating: .gap, count: 16384)
         for (shard, owner) in owners.enumerated() {
-            for slot in owner.slots ?? SlotSet() { kinds[slot] = .owned(shard: shard) }
+            for slot in owner.listedSlots ?? SlotSet() { kinds[slot] = .owned(shard: shard) }
         }
         // While slots move between two nodes, their replies are from different times.
         let conflicts = """

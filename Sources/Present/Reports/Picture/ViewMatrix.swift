@@ -1,3 +1,4 @@
+import Deployment
 import Derivations
 import GRDB
 
@@ -24,7 +25,7 @@ package struct ViewMatrix: Sendable {
     }
 
     /// Nil if no node reported its view.
-    init?(_ members: [NodeStatus], db: Database) throws {
+    init?(_ members: [Server], db: Database) throws {
         let observers = try String.fetchAll(db, sql: "SELECT node FROM cluster_info ORDER BY node")
         guard !observers.isEmpty, members.count > 1 else { return nil }
         let consensus = try Row.fetchAll(db, sql: "SELECT * FROM node_view WHERE own = 0 ORDER BY is_consensus")
@@ -40,7 +41,7 @@ package struct ViewMatrix: Sendable {
         }
         let disputed = Set(disagreeing.filter { $0.value != .ok }.map(\.key.id))
         let shown = members.filter { member in
-            disputed.contains(member.id ?? "") || (consensus[member.id ?? ""] ?? .ok) != .ok
+            disputed.contains(member.listedID ?? "") || (consensus[member.listedID ?? ""] ?? .ok) != .ok
         }
         subjects = shown.map(\.address)
         omittedCount = members.count - shown.count
@@ -49,7 +50,7 @@ package struct ViewMatrix: Sendable {
             let cells = shown.map { member -> Cell in
                 // A node that responds considers itself healthy.
                 if member.address == observer { return .ok }
-                let id = member.id ?? ""
+                let id = member.listedID ?? ""
                 return disagreeing[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown
             }
             grouped[cells, default: []].append(observer)

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 import Localization
 import RuleFormat

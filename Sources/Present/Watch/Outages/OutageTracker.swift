@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Facts
 import Foundation
@@ -81,7 +82,7 @@ struct OutageTracker {
             }
             // A member that is down may return as the master.
             if let before {
-                now.members.merge(before.members.filter { reading.statuses[$0.key].map { $0.info == nil } == true }) {
+                now.members.merge(before.members.filter { reading.statuses[$0.key].map { !$0.hasInfo } == true }) {
                     new,
                     _ in new
                 }

@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Derivations
+import Facts
 import Foundation
 import History
 import Samples
@@ -30,7 +32,7 @@ struct ServiceReading {
     /// The time of the poll, which stands in for that of the nodes without a reply.
     let time: Date
     let impact: ClientImpact
-    let statuses: [NodeName: NodeStatus]
+    let statuses: [NodeName: Server]
     private let instant: ContinuousClock.Instant
     private let samples: [NodeName: NodeSample]
     private let replicas: [String: [NodeName]]
@@ -38,7 +40,7 @@ struct ServiceReading {
 
     /// - Parameter instant: the same moment as `time`, on the clock of the samples.
     init(_ sample: LiveSample, time: Date, instant: ContinuousClock.Instant) {
-        let nodes = NodeStatus.all(in: sample)
+        let nodes = Server.all(in: sample)
         self.time = time
         self.instant = instant
         impact = ClientImpact(nodes: nodes)
@@ -88,13 +90,13 @@ struct ServiceReading {
 extension ServiceReading {
     /// Narrows the beginning of an outage to the master's last reply to a peer, and the first ping that it has missed.
     func narrow(_ began: inout Outage.Bounds, toFailureOf master: NodeName) {
-        guard let status = statuses[master], status.info == nil else { return }
+        guard let status = statuses[master], !status.hasInfo else { return }
         let hasExited = status.connection == .refused
         // A master that has paused its clients still replies on the bus, so a recent ping proves nothing.
         let minPingAge: Int64 = hasExited ? 0 : 500
         var replies: [Date] = []
         var misses: [Date] = []
-        if let id = status.id.flatMap({ NodeID($0) }) {
+        if let id = status.listedID.flatMap({ NodeID($0) }) {
             for peer in samples.values {
                 guard let line = peer.nodes?[id], let now = peer.clockMilliseconds, line.pingSent > 0,
                     now.minus(line.pingSent) >= minPingAge, line.pongReceived > 0

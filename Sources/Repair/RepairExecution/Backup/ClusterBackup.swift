@@ -1,6 +1,7 @@
 import ClusterModel
 package import Examination
 import Foundation
+import Gate
 import Keyspace
 import Localization
 package import Nodes

@@ -1,5 +1,6 @@
 import ClusterModel
-package import Derivations
+package import Deployment
+import Derivations
 package import Examination
 package import Facts
 import Foundation
@@ -40,7 +41,7 @@ package actor DatasetComparer {
     package func compare(in examination: Examination, access: ClusterAccess, progress: @escaping Progress) async -> Bool
     {
         unmetNeeds = []
-        let pairs = examination.copies.uncomparedPairs
+        let pairs = examination.deployment.copies.uncomparedPairs
         // A sync that the servers have agreed on does not wait, so its backup comes first.
         guard !pairs.isEmpty, !examination.needsUrgentBackup else { return false }
         let connections = RepairConnections(access: access, examination: examination)
@@ -158,7 +159,8 @@ package actor DatasetComparer {
 
     /// Whether the source lacks more keys than it can have removed itself, and so has never received them.
     private static func isUnexplained(_ missingKeys: Int, in pair: DatasetPair, of examination: Examination) -> Bool {
-        guard pair.hasUnbrokenCounters, let counters = examination.keyRemovals(on: pair.source.node) else {
+        guard pair.hasUnbrokenCounters, let counters = examination.deployment.running(pair.source.node)?.keyRemovals
+        else {
             return false
         }
         return !counters.explains(missingKeys)

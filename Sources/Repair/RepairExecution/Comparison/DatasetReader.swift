@@ -1,5 +1,6 @@
 import ClusterModel
 import ConfigFiles
+import Deployment
 import Derivations
 import Examination
 import Facts

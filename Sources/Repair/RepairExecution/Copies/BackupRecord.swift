@@ -1,7 +1,9 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
 import Foundation
+import Gate
 import RepairPlanning
 import Samples
 
@@ -79,7 +81,7 @@ struct BackupRecord: Codable, Sendable {
         if isOverwritten { return .lost }
         guard let node = examination.sample.nodes.first(where: { $0.name == backup.node }) else { return nil }
         guard let info = node.info else { return isFromMemory ? nil : .intact }
-        let copy = examination.copies[node.name]
+        let copy = examination.deployment.copies[node.name]
         let isInSameStream = info["master_replid"] == replicationID
         if info["role"] == "master" {
             // A master changes its ID when it creates or frees its backlog, but has a second ID only after a promotion.
@@ -88,7 +90,7 @@ struct BackupRecord: Codable, Sendable {
         }
         if info["master_link_status"] == "up" {
             // A partial sync keeps the keys that clients have written to a replica.
-            let hasOwnKeys = copy.master.map { examination.copies[$0].lacksWrites(of: copy) } == true
+            let hasOwnKeys = copy.master.map { examination.deployment.copies[$0].lacksWrites(of: copy) } == true
             return isInSameStream && hasOwnKeys ? .intact : .lost
         }
         guard isInSameStream || !isFromMemory else { return .lost }

@@ -1,7 +1,9 @@
 package import ClusterModel
+import Deployment
 import Derivations
 package import Examination
 package import Foundation
+import Gate
 import HostAccess
 package import Nodes
 import Platform
@@ -49,7 +51,8 @@ package struct BackupRecords: Sendable {
                 location: record.backup.location,
                 options: record.backup.restoreOptions + prefixOption + (needsShell ? ["--ssh"] : []),
                 original: original ?? .lost,
-                isCurrent: original == .intact && record.hasSameData(asReplica: examination.copies[record.backup.node]),
+                isCurrent: original == .intact
+                    && record.hasSameData(asReplica: examination.deployment.copies[record.backup.node]),
                 isRestored: record.isRestored
             )
             backup.prefixForSkippedKeys = record.prefixForSkippedKeys

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Examination
+import Gate
 package import Nodes
 import RepairPlanning
 

@@ -1,8 +1,9 @@
 package import ClusterModel
 import Foundation
+package import Gate
 import Platform
 import RESP
-package import RepairPlanning
+import RepairPlanning
 
 /// A backup that was saved before a step could overwrite the data.
 package struct SavedBackup: Sendable, Codable {

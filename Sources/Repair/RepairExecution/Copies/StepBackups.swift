@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
+import Gate
 import Hosts
 import Platform
 import RESP

@@ -1,7 +1,8 @@
 package import ClusterModel
+package import Gate
 import Localization
 import Platform
-package import RepairPlanning
+import RepairPlanning
 import Rules
 
 /// A backup could not be saved or restored.

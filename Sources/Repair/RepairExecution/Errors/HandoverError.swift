@@ -1,6 +1,7 @@
 package import ClusterModel
+package import Gate
 import Platform
-package import RepairPlanning
+import RepairPlanning
 
 /// A master could not be replaced while its writes were paused.
 package enum HandoverError: Error {

@@ -1,7 +1,8 @@
 package import ClusterModel
+package import Gate
 import Localization
 package import RESP
-package import RepairPlanning
+import RepairPlanning
 
 /// Slots or keys could not be migrated.
 package enum MigrationError: Error {

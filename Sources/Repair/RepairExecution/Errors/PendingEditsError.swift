@@ -1,4 +1,5 @@
 package import ClusterModel
+package import Gate
 import Platform
 package import RepairPlanning
 

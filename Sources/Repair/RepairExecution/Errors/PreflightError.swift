@@ -1,8 +1,8 @@
-import ClusterModel
+package import ClusterModel
 import Examination
 import Localization
 package import RepairPlanning
-package import Samples
+import Samples
 
 /// Why a repair, an undo or a restore is refused before its first step.
 package enum PreflightError: Error {

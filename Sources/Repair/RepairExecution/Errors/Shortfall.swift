@@ -1,4 +1,5 @@
 package import ClusterModel
+import Gate
 package import Localization
 package import RepairPlanning
 

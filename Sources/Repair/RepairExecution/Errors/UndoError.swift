@@ -1,6 +1,7 @@
+package import Gate
 import Localization
 import Platform
-package import RepairPlanning
+import RepairPlanning
 
 /// Why a step can't be undone.
 package enum UndoError: Error {

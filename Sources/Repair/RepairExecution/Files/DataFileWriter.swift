@@ -1,4 +1,6 @@
 import ClusterModel
+import Deployment
+import Gate
 import Platform
 import RESP
 import RepairPlanning
@@ -42,7 +44,7 @@ struct DataFileWriter {
         var info = try await persistence()
         guard info["aof_enabled"] == "1" else { return }
         // Until its first rewrite has ended, an AOF can't be loaded.
-        if ConfigEdits.isWritingFirstAOF(node, info: info, files: nil) { info = try await persistenceWhenIdle() }
+        if ConfigEdits().isWritingFirstAOF(Server(name: node, info: info)) { info = try await persistenceWhenIdle() }
         let goal = (info.integer("aof_current_size") ?? 0).plus(info.integer("aof_buffer_length") ?? 0)
         let deadline = connections.clock.now + Self.appendTimeout
         while info.isPositive("aof_buffer_length"), info.integer("aof_current_size") ?? 0 < goal {

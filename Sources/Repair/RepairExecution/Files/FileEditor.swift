@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Foundation
+import Gate
 import RepairPlanning
 
 /// Applies a step to the contents of a file, leaving all other bytes unchanged.

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Examination
 import Facts
+import Gate
 import Hosts
 package import Nodes
 import Platform

@@ -1,7 +1,8 @@
 import ClusterModel
 import Foundation
+package import Gate
 import Platform
-package import RepairPlanning
+import RepairPlanning
 
 /// Carries out file edits: each is journaled, the file is backed up, and an atomic rename replaces it.
 package struct FileRepair: Sendable {

@@ -1,8 +1,10 @@
 package import ClusterModel
+import Deployment
 package import Examination
+package import Gate
 package import Nodes
 import RESP
-package import RepairPlanning
+import RepairPlanning
 import Samples
 
 /// Shows, without access to a server's files, that rcdoctor has saved the last change of its settings or users.
@@ -58,14 +60,10 @@ package struct SaveMarks: Sendable {
     {
         let connections = RepairConnections(access: access, examination: examination)
         var parts: [NodeName: Set<SavedPart>] = [:]
-        for server in examination.sample.nodes where nodes.contains(server.name) && server.hasCachedScripts {
+        for server in examination.deployment.queried where nodes.contains(server.name) && server.hasCachedScripts {
             parts[server.name] = await SaveMarks(of: server.name, connections: connections)?.savedParts()
         }
         await connections.close()
         return parts
     }
-}
-
-extension NodeSample {
-    var hasCachedScripts: Bool { info?.integer("number_of_cached_scripts") ?? 0 > 0 }
 }

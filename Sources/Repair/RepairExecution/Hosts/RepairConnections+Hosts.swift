@@ -1,7 +1,9 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Facts
 import Foundation
+import Gate
 import HostAccess
 import Nodes
 import Platform
@@ -76,7 +78,7 @@ extension RepairConnections {
     // MARK: - Starting
 
     /// Throws unless the binary has the version that the server last ran; without systemd, the binary is a guess.
-    func requireBinary(of server: ServerStart, at node: NodeName) async throws(RepairError) {
+    func requireBinary(of server: StartCommand, at node: NodeName) async throws(RepairError) {
         guard server.unit == nil, let version = server.version else { return }
         try await shell(at: node).run(.require(version, of: server.executable, as: server.user))
     }
@@ -99,7 +101,8 @@ extension RepairConnections {
     }
 
     /// Why a server exited: from its startup output, its log, or its unit's journal.
-    private func startupFailure(of server: ServerStart, output said: String, in shell: RepairShell) async -> HostError {
+    private func startupFailure(of server: StartCommand, output said: String, in shell: RepairShell) async -> HostError
+    {
         var queries: [ShellQuery] = []
         if let log = server.log { queries.append(.end(of: log, count: 64 << 10)) }
         if let unit = server.unit { queries.append(.journal(of: unit)) }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Gate
 import HostAccess
 import RepairPlanning
 

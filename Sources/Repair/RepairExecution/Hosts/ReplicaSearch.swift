@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
+import Gate
 import HostAccess
 import Platform
 import RESP
@@ -22,8 +24,8 @@ struct ReplicaSearch: Sendable {
     let examination: Examination
 
     /// Throws if a replica that the scan has not examined is waiting for this server, or if that can't be checked.
-    func requireOnlyKnownReplicas(of node: NodeName, startedBy server: ServerStart) async throws(RepairError) {
-        guard examination.mayHaveUnlistedReplicas(node) else { return }
+    func requireOnlyKnownReplicas(of node: NodeName, startedBy server: StartCommand) async throws(RepairError) {
+        guard examination.deployment.mayHaveUnlistedReplicas(node) else { return }
         var unknown: [Endpoint] = []
         for address in Set(try await waitingReplicas(of: node, startedBy: server)).sorted() {
             if await !isExamined(address) { unknown.append(address) }
@@ -32,15 +34,15 @@ struct ReplicaSearch: Sendable {
     }
 
     private func isExamined(_ address: Endpoint) async -> Bool {
-        let name = examination.copies.node(at: address)
+        let name = examination.deployment.copies.node(at: address)
         let isNamed = examination.targets.contains(address.description) || examination.lost?.contains(name) == true
-        if isNamed || examination.copies.contains(name) { return true }
+        if isNamed || examination.deployment.copies.contains(name) { return true }
         // The scan may know the server under another address.
         guard let runID = try? await connections.info("server", of: name, lane: .gate)["run_id"] else { return false }
         return examination.sample.nodes.contains { $0.info?["run_id"] == runID }
     }
 
-    private func waitingReplicas(of node: NodeName, startedBy server: ServerStart) async throws(RepairError)
+    private func waitingReplicas(of node: NodeName, startedBy server: StartCommand) async throws(RepairError)
         -> [Endpoint]
     {
         let shell = try await connections.shell(at: node)

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Gate
 import HostAccess
 import Platform
 import RepairPlanning
@@ -44,7 +45,7 @@ struct ShellCommand: ShellCall {
     /// Deletes a backup that is no longer needed.
     static func discard(backup: String) -> ShellCommand { ShellCommand("r_discard", backup) }
 
-    static func start(_ server: ServerStart) -> ShellCommand {
+    static func start(_ server: StartCommand) -> ShellCommand {
         if let unit = server.unit { return ShellCommand("r_unit", unit) }
         return ShellCommand("r_start", server.user ?? "", server.directory, server.executable, more: server.arguments)
     }
@@ -99,7 +100,7 @@ struct ShellCommand: ShellCall {
     static func readEnd(of file: String, count: Int) -> ShellCommand { ShellCommand("r_read_end", file, "\(count)") }
 
     /// Starts the stand-in of a ``ReplicaSearch``, which ends at the latest with this shell.
-    static func startStandIn(for server: ServerStart, options: [String]) -> ShellCommand {
+    static func startStandIn(for server: StartCommand, options: [String]) -> ShellCommand {
         ShellCommand(
             "r_start_stand_in",
             server.user ?? "",

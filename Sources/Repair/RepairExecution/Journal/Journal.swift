@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Foundation
+import Gate
 import Platform
 package import RepairPlanning
 import Synchronization

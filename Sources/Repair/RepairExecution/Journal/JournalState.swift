@@ -1,9 +1,10 @@
 package import ClusterModel
+import Deployment
 package import Examination
 import Localization
 import Nodes
 package import RepairPlanning
-package import Samples
+import Samples
 
 /// A request and its progress, read from its journal.
 package struct JournalState: Sendable {

@@ -1,8 +1,10 @@
 package import ClusterModel
+import Deployment
 import Diagnosis
 package import Examination
 package import Facts
 package import Foundation
+import Gate
 import Localization
 import Platform
 package import RepairPlanning
@@ -167,7 +169,7 @@ extension JournalState {
         guard current.goal.hasBegun, !hasFailed || current.goal.master != nil else { return false }
         if current.lost == nil {
             // An outage comes first, and `fix` continues an unfinished repair anyway.
-            guard examination.absentMembers.isEmpty else { return false }
+            guard examination.deployment.scan.absentMembers.isEmpty else { return false }
             // A scan has no password files to plan with.
             if current.maintenance?.passwordRequest != nil { return true }
             guard current.unmetGoal(in: examination) != nil else { return false }

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Examination
 package import Foundation
+import Gate
 import Platform
 package import RepairPlanning
 

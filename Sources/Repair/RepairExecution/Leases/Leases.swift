@@ -1,5 +1,7 @@
 package import ClusterModel
+import Deployment
 package import Examination
+import Facts
 package import Nodes
 import Platform
 import Samples
@@ -23,11 +25,11 @@ package struct Leases: Sendable {
     package init(in examination: Examination, access: ClusterAccess) {
         self.examination = examination
         self.access = access
-        let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.service == nil }
+        let nodes = examination.deployment.queried.filter { $0.isExamined && $0.managedService == nil }
         let sentinels = nodes.filter(\.isSentinel)
         marks = nodes.filter { !$0.isSentinel }.flatMap { store in
             ([store] + sentinels).compactMap { node in
-                guard let runID = node.info?["run_id"], let storeRunID = store.info?["run_id"] else { return nil }
+                guard let runID = node.runID, let storeRunID = store.runID else { return nil }
                 return LeaseMarks(node: node.name, runID: runID, store: store.name, storeRunID: storeRunID)
             }
         }
@@ -35,7 +37,7 @@ package struct Leases: Sendable {
 
     /// The leases at the time of the scan; a server whose script cache was empty is not queried.
     package func asScanned() async -> Reading {
-        let names = Set(examination.sample.nodes.filter(\.hasCachedScripts).map(\.name))
+        let names = Set(examination.deployment.queried.filter(\.hasCachedScripts).map(\.name))
         return await read(marks.filter { names.contains($0.store) })
     }
 

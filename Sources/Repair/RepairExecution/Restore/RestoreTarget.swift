@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
 import Keyspace
@@ -20,24 +21,24 @@ struct RestoreTarget: Sendable {
     /// Empty if several masters outside a cluster leave open where the keys belong.
     static func all(in examination: Examination) -> [RestoreTarget] {
         let foreign = examination.serversOfOtherGroups
-        let masters = examination.servers.filter {
-            !foreign.contains($0.name) && ($0.nodes?.myself?.isMaster ?? ($0.info?.role == .master))
+        let masters = examination.deployment.servers.filter {
+            !foreign.contains($0.name) && ($0.view?.myself?.isMaster ?? $0.isMaster)
         }
-        if masters.count > 1, masters.contains(where: { $0.nodes == nil }) { return [] }
+        if masters.count > 1, masters.contains(where: { $0.view == nil }) { return [] }
         return masters.map { RestoreTarget($0, in: examination) }
     }
 
-    private init(_ node: NodeSample, in examination: Examination) {
+    private init(_ node: Server, in examination: Examination) {
         name = node.name
         slots = node.servedSlots
-        evictions = node.info?.isPositive("maxmemory") == true ? node.info?.integer("evicted_keys") ?? 0 : nil
-        let replicas = Set(examination.copies.attachedReplicas(of: node.name).map(\.node))
-        readers = ([node] + examination.servers.filter { replicas.contains($0.name) })
-            .compactMap { $0.info.flatMap(ServerVersion.init(info:)) }
+        evictions = node.maxMemory == nil ? nil : node.evictedKeys
+        let replicas = Set(examination.deployment.copies.attachedReplicas(of: node.name).map(\.node))
+        readers = ([node] + examination.deployment.servers.filter { replicas.contains($0.name) })
+            .compactMap(\.version)
         sizeLimit = ["proto-max-bulk-len", "client-query-buffer-limit"].compactMap { setting in
-            node.config?[setting]?.text.flatMap(SettingText.bytes).map { (setting, $0) }
+            node[setting].flatMap(SettingText.bytes).map { (setting, $0) }
         }.min { $0.bytes < $1.bytes }
-        hasModules = node.info?.entries(in: "modules").isEmpty != true
+        hasModules = node.listsModules
     }
 
     /// The RDB version with which values of this format are sent.

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Examination
+import Facts
 import Foundation
 package import Nodes
 import Platform

@@ -1,4 +1,6 @@
 import ClusterModel
+import Deployment
+import Gate
 import Platform
 import RESP
 import RepairPlanning

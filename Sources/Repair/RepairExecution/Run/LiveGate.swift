@@ -1,6 +1,9 @@
 import ClusterModel
+import Deployment
 import Derivations
 import Examination
+import Facts
+import Gate
 import Hosts
 import Localization
 import Platform
@@ -19,13 +22,19 @@ actor LiveGate {
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
         hosts = examination.hosts
-        gate = Gate(examination)
+        gate = Self.gate(for: examination)
         scanTime = examination.answeredAt ?? connections.clock.now
+    }
+
+    private static func gate(for examination: Examination) -> Gate {
+        var gate = Gate(examination)
+        gate.isBeginning = false
+        return gate
     }
 
     /// Switches to a newer scan, which has read the files of stopped nodes again.
     func use(_ examination: Examination) {
-        gate = Gate(examination)
+        gate = Self.gate(for: examination)
         scanTime = examination.answeredAt ?? connections.clock.now
     }
 
@@ -71,14 +80,14 @@ actor LiveGate {
         -> [ConfigEntry]?
     {
         if action == .rewriteConfig { try await awaitFirstAOF(of: node) }
-        guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
+        guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action.savedFile) else {
             guard planned.wasRead else { return planned.changes }
             throw .edits(.fileNotRead(node, action: action))
         }
         guard let objection = edits.objection(to: action, on: node, permitting: planned) else {
-            return edits.differingEntries(of: node, for: action).union(planned.changes).sorted()
+            return edits.differingEntries(of: node, for: action.savedFile).union(planned.changes).sorted()
         }
-        guard edits.hasPersisted(planned.changes, on: node, for: action) else {
+        guard edits.hasPersisted(planned.changes, on: node, for: action.savedFile) else {
             throw .edits(.wouldBeErased(objection))
         }
         Warnings.report((edits.objection(to: action, on: node, permitting: .nothing) ?? objection).description)
@@ -90,8 +99,8 @@ actor LiveGate {
         let written = Condition(node, kind: .aofWritten)
         // The step itself reports a server that does not respond.
         guard let text = try? await connections.send(written.query, to: node).string,
-            case let info = InfoText(text), info.isRewritingAOF,
-            ConfigEdits.isWritingFirstAOF(node, info: info, files: try await configEdits(of: node))
+            case let server = Server(name: node, info: InfoText(text)), server.isRewritingAOF,
+            (try await configEdits(of: node) ?? ConfigEdits()).isWritingFirstAOF(server)
         else { return }
         guard await connections.conditions.failure(waitingFor: written, within: .seconds(10)) == nil else {
             throw .step(.guardFailed(written))
@@ -104,10 +113,9 @@ actor LiveGate {
         }
         do {
             // Unstructured, because an interrupted collection would miss differences.
-            return ConfigEdits(
-                try await Task { try await ScanCollector.factsOfSeeds(of: sources) }.value,
-                language: .current
-            )
+            return try await Task { try await ScanCollector.factsOfSeeds(of: sources) }.value.read {
+                try ConfigEdits($0)
+            }
         } catch {
             throw .edits(.comparisonFailed(node, error: error))
         }
@@ -118,60 +126,39 @@ actor LiveGate {
 
     private func refresh(_ nodes: Set<NodeName>) async {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
-        let silent = nodes.filter { [.unknown, .none].contains(gate.state.copies[$0].place) }
+        let silent = nodes.filter { [.unknown, .none].contains(gate.deployment.copies[$0].place) }
         let known = Array(nodes).filter { connections.endpoints[$0] != nil }
         let answers = await known.concurrentMap { [connections] node in
             // A node that did not respond to the scan gets a short timeout, so that it doesn't delay every step.
             let within: Duration = silent.contains(node) ? .milliseconds(300) : .seconds(5)
             return (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
         }
+        let now = Int((connections.clock.now - scanTime).components.seconds)
         for (node, replies) in answers {
-            let old = gate.state.copies[node]
-            var copy = old.place == .memory ? DataCopy(node: node) : old
-            copy.master = old.master
-            if let replies, let text = replies[0].string {
-                let info = InfoText(text + "\n" + (replies[1].string ?? ""))
-                let now = Int((connections.clock.now - scanTime).components.seconds)
-                copy = DataCopy(node: node, info: info, files: old.files, at: now)
-                copy.carryOver(from: old)
-                copy.master = master(of: old, info: info)
-                let view = replies[2].string.map { ClusterNodes.parse($0) }
-                gate.state.nodes[node, default: ServerState(info, view: view)].update(info, view: view)
-            }
-            gate.state.observe(copy)
+            let info = replies?[0].string.map { InfoText($0 + "\n" + (replies?[1].string ?? "")) }
+            gate.deployment.observe(node, info: info, view: replies?[2].string.map { ClusterNodes.parse($0) }, at: now)
         }
-    }
-
-    private func master(of old: DataCopy, info: InfoText) -> NodeName? {
-        guard let host = info["master_host"], let port = info.integer("master_port") else {
-            // A replaced master may not have learned of its successor yet.
-            return old.process?.isMaster == false ? nil : old.master
-        }
-        let advertised = Endpoint(host: host, port: port)
-        let master = gate.state.copies.node(
-            at: old.node.endpoint.map(advertised.advertised(by:)) ?? advertised
-        )
-        return gate.state.copies.contains(master) ? master : old.master ?? master
     }
 
     /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
     private func countKeys(for action: Action, on node: NodeName) async {
         let slots = gate.slotsToCount(for: action, on: node)
-        let nodes = if case .move(let move) = action { [move.source.node] } else { gate.state.masters.map(\.name) }
+        let nodes =
+            if case .move(let move) = action { [move.source.node] } else { gate.deployment.clusterMasters.map(\.name) }
         guard !slots.isEmpty else { return }
         let needsCensus = if case .move(let move) = action { move.kind == .keys } else { true }
-        for name in nodes where !gate.state.copies[name].isEmpty {
+        for name in nodes where !gate.deployment.copies[name].isEmpty {
             do {
                 let counts = try await connections.keyCounts(in: Array(slots), at: name, lane: .gate)
-                for (slot, keys) in zip(slots, counts) { gate.state.nodes[name]?.counts[slot] = keys }
-                let isOwner = gate.state.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
+                for (slot, keys) in zip(slots, counts) { gate.deployment[name]?.counts[slot] = keys }
+                let isOwner = gate.deployment[name].map { slots.subtracting($0.slots).isEmpty } ?? false
                 if needsCensus, !isOwner {
                     let hidden = try await connections.hiddenKeyCount(at: name, lane: .gate)
-                    gate.state.nodes[name]?.hiddenKeys = hidden
+                    gate.deployment[name]?.hiddenKeys = hidden
                 }
             } catch {
                 // The gate already knows of a node that does not respond.
-                guard gate.state.copies[name].place == .memory else { continue }
+                guard gate.deployment.copies[name].place == .memory else { continue }
                 Warnings.report("the keys of \(name) can't be recounted, so earlier counts are used", error: error)
             }
         }

@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Examination
+import Gate
 import Hosts
 import Nodes
 import Platform
@@ -457,7 +459,7 @@ actor RepairConnections {
         guard bytes > 0 else { return }
         let reply = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate)
         guard let text = reply.string else { return }
-        if let shortage = ServerState(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
+        if let shortage = Server(name: node, info: InfoText(text)).memoryShortage(for: bytes) {
             throw .step(.memoryShortage(shortage))
         }
     }

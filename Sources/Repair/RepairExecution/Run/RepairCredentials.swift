@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Examination
 import HostAccess
 import Nodes
@@ -19,11 +20,11 @@ struct RepairCredentials: Sendable {
         self.access = access
         self.endpoints = endpoints
         vault = examination.vault
-        for node in examination.sample.nodes { currentPasswords[node.name] = passwordAtScan(of: node) }
+        for node in examination.deployment.queried { currentPasswords[node.name] = passwordAtScan(of: node) }
     }
 
     /// The known password that matches the node's user; empty if the node requires none, and nil if none matches.
-    private func passwordAtScan(of node: NodeSample) -> Secret? {
+    private func passwordAtScan(of node: Server) -> Secret? {
         let user = access.user(for: node.endpoint) ?? "default"
         if access.username == nil, node.isOpen(to: user) { return Secret("") }
         var candidates = [access.password(for: node.endpoint), vault[node.name, "requirepass"]].compactMap(\.self)

@@ -1,5 +1,7 @@
 package import ClusterModel
+import Deployment
 import Examination
+import Gate
 import Platform
 package import RepairPlanning
 import RuleFormat

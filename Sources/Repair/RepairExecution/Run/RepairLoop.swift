@@ -1,3 +1,4 @@
+import Deployment
 package import Examination
 package import Nodes
 package import Platform
@@ -95,7 +96,7 @@ package struct RepairLoop: Sendable {
         let start = access.clock.now
         while true {
             let view = try await reexamine(.awaited)
-            let limit = view.rejoinDelay ?? (view.awaitsSync ? Self.syncTimeout : .zero)
+            let limit = view.deployment.rejoinDelay ?? (view.deployment.awaitsSync ? Self.syncTimeout : .zero)
             guard access.clock.now < start + limit, !Task.isCancelled else { return view }
             await access.clock.wait(for: .milliseconds(500))
         }

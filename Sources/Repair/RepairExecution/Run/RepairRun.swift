@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 package import Examination
+import Facts
 import RepairPlanning
 import RuleFormat
 import Samples
@@ -88,7 +89,10 @@ package struct RepairRun: Sendable {
         }
         // An undo may break a link on purpose.
         let stepsOtherThanUndo = plan.steps.filter { $0.origin != .request(.undo) }
-        await executor.awaitLinks(of: firstScan.replicas(reconnectingAfter: stepsOtherThanUndo), report: report)
+        await executor.awaitLinks(
+            of: firstScan.deployment.replicas(reconnectingAfter: stepsOtherThanUndo),
+            report: report
+        )
         try await executor.finish()
         return true
     }

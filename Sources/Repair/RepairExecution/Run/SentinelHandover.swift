@@ -1,4 +1,6 @@
 import ClusterModel
+import Deployment
+import Gate
 import Platform
 import RESP
 import RepairPlanning
@@ -98,7 +100,10 @@ struct SentinelHandover {
             priorities[node] = try await replicationInfo(of: node).integer("slave_priority")
         }
         let entries = try await send(RESPCommand("SENTINEL", "SLAVES", .text(group)), to: sentinel).array ?? []
-        if let rival = choice.rivals(among: entries.compactMap { SentinelEntry($0) }, priorities: priorities).first {
+        if let rival = choice.rivals(
+            among: entries.compactMap { SentinelEntry($0).map(MonitoredInstance.init) },
+            priorities: priorities
+        ).first {
             throw .handover(.rival(rival, of: choice.replica))
         }
     }

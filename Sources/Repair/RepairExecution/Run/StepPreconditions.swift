@@ -1,4 +1,6 @@
+import Deployment
 import Derivations
+import Gate
 import Platform
 import RepairPlanning
 import RuleFormat

@@ -1,5 +1,8 @@
 import ClusterModel
+import Deployment
 import Examination
+import Facts
+import Gate
 import Platform
 import RESP
 import RepairPlanning

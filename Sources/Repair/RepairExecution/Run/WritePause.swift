@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Derivations
+import Gate
 import Platform
 import RESP
 import RepairPlanning

@@ -1,4 +1,6 @@
 import ClusterModel
+import Deployment
+import Gate
 import Platform
 import RESP
 import RepairPlanning
@@ -67,8 +69,10 @@ struct AtomicSlotMigration {
             // No release with a sound atomic migration is packaged for the tests.
             if Environment.variables["RCDOCTOR_TEST_ATOMIC_MIGRATION"] != nil { return true }
         #endif
-        let from = ServerState(try await connections.info("default", of: source), view: nil)
-        return ServerState(try await connections.info("default", of: target), view: nil).migratesAtomically(from: from)
+        let from = Server(name: source, info: try await connections.info("default", of: source))
+        return Server(name: target, info: try await connections.info("default", of: target)).migratesAtomically(
+            from: from
+        )
     }
 
     /// Slots that are open, or already have keys on the target, need key-by-key migration.

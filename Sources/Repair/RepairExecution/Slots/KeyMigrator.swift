@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Foundation
+import Gate
 import Platform
 import RESP
 import RepairPlanning

@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import Platform
 import RepairPlanning
 

@@ -1,10 +1,11 @@
 import ClusterModel
+package import Deployment
 package import Examination
 package import Nodes
 import Platform
 import RESP
 import RepairPlanning
-package import Samples
+import Samples
 
 /// Counts and measures the keys of each slot, once for all scans of a command; a migration does not change the result.
 package actor SlotCensus {
@@ -28,7 +29,7 @@ package actor SlotCensus {
     /// Nil unless the masters of all slots have counted their keys.
     package func sizes(in examination: Examination, access: ClusterAccess) async -> SlotSizes? {
         if let result { return result }
-        let masters = examination.sample.nodes.filter { $0.nodes?.myself?.isMaster == true && !$0.servedSlots.isEmpty }
+        let masters = examination.deployment.queried.filter { $0.isClusterMaster && !$0.servedSlots.isEmpty }
         guard masters.reduce(SlotSet(), { $0.union($1.servedSlots) }) == .all else { return nil }
         let connections = RepairConnections(access: access, examination: examination)
         let counts = await masters.limitedMap(access.maxConnections) { [isThorough] master -> Count? in
@@ -67,12 +68,12 @@ package actor SlotCensus {
         var totalBytes: Int { bytes.values.reduce(0) { $0.plus($1) } }
     }
 
-    private static func count(on master: NodeSample, isThorough: Bool, connections: RepairConnections)
+    private static func count(on master: Server, isThorough: Bool, connections: RepairConnections)
         async throws(RepairError) -> Count
     {
         // MEMORY USAGE includes a part of the hash tables, which used_memory_dataset leaves out.
-        let least = (master.info?.integer("used_memory_dataset") ?? 0) / 5 * 4
-        let most = (master.info?.integer("used_memory") ?? 0) / 5 * 6
+        let least = master.datasetMemory / 5 * 4
+        let most = (master.memory ?? 0) / 5 * 6
         if !isThorough {
             let sample = try await count(on: master, depth: .sample, connections: connections)
             if sample.totalBytes >= least, sample.totalBytes <= most { return sample }
@@ -86,11 +87,11 @@ package actor SlotCensus {
         return count
     }
 
-    private static func count(on master: NodeSample, depth: Depth, connections: RepairConnections)
+    private static func count(on master: Server, depth: Depth, connections: RepairConnections)
         async throws(RepairError) -> Count
     {
         var count = Count()
-        for database in master.info?.databases.keys.sorted() ?? [] {
+        for database in master.usedDatabases {
             func ask(_ commands: [RESPCommand]) async throws(RepairError) -> [RESPValue] {
                 var replies: [RESPValue] = []
                 for start in stride(from: 0, to: commands.count, by: batchSize) {

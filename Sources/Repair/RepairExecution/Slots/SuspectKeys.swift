@@ -1,4 +1,6 @@
 import ClusterModel
+import Deployment
+import Gate
 import RESP
 import RepairPlanning
 import Synchronization

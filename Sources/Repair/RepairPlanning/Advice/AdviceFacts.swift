@@ -1,72 +1,45 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
-import GRDB
+import Gate
 import HostAccess
 import Hosts
 import Localization
 import Platform
 import RuleFormat
 
-/// What advice needs to know about the nodes; it is read from the store, so that snapshots have it too.
+/// What advice needs to know about the nodes.
 struct AdviceFacts {
     let examination: Examination
     let language: Language
-    let refusedCommands: RefusedCommands
+    let deployment: Deployment
     /// The addresses of all nodes, the seeds first.
     private(set) var nodes: [NodeName] = []
     /// The addresses of the nodes that responded.
     private(set) var running: [NodeName] = []
-    /// The servers to which a capture shows TLS connections.
-    private(set) var capturedTLSServers: Set<NodeName> = []
-    private var rows: [NodeName: Row] = [:]
-    /// The rows of `sentinel_monitor`, if only files were examined.
-    private var monitors: [Row] = []
-    /// The nodes whose host is named after a directory or a file, because their config has no address.
-    private var namedAfterFiles: Set<String> = []
+    private var rows: [NodeName: [String: String]] = [:]
+    let details: NodeDetails
 
     init(_ examination: Examination, language: Language? = nil) {
         self.examination = examination
         self.language = language ?? examination.language
-        refusedCommands = RefusedCommands(examination)
-        let found = withWarningOnFailure("node details could not be added to the advice") {
-            try examination.store.read {
-                try Row.fetchAll($0, sql: examination.kind == .capture ? Self.captureQuery : Self.query)
-            }
-        }
-        for row in found ?? [] {
-            guard let node = NodeName.fromDatabaseValue(row["node"]), ShellLine.accepts(node.text) else { continue }
+        deployment = examination.deployment
+        details = examination.nodeDetails
+        for (node, values) in details.nodes where ShellLine.accepts(node.text) {
             nodes.append(node)
-            rows[node] = row
-            if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
+            rows[node] = values
+            if values["state"] == "answered", values["origin"] != "predicted" { running.append(node) }
         }
-        if examination.kind == .capture {
-            capturedTLSServers =
-                withWarningOnFailure("the use of TLS could not be added to the advice") {
-                    try examination.store.read { try NodeName.fetchSet($0, sql: Self.tlsServerQuery) }
-                } ?? []
-        }
-        guard isOffline else { return }
-        namedAfterFiles =
-            withWarningOnFailure("the hosts of the config files could not be added to the advice") {
-                try examination.store.read { try String.fetchSet($0, sql: Self.namedAfterFilesQuery) }
-            } ?? []
-        guard examination.kind == .files else { return }
-        monitors =
-            withWarningOnFailure("the Sentinels could not be added to the advice") {
-                try examination.store.read { try Row.fetchAll($0, sql: Self.monitorQuery) }
-            } ?? []
     }
 
-    /// A column of `query`; nil if it is NULL.
+    /// A value of `NodeDetails.nodes`; nil if it is unknown, or unfit for a command.
     subscript(node: NodeName?, column: String) -> String? {
-        let value: FactValue? = node.flatMap { rows[$0]?[column] }
-        return value.flatMap { !$0.isNull && ShellLine.accepts($0.description) ? $0.description : nil }
+        node.flatMap { rows[$0]?[column] }.flatMap { ShellLine.accepts($0) ? $0 : nil }
     }
 
-    func role(of node: NodeName?) -> Role? { node.flatMap { rows[$0]?.role } }
+    func role(of node: NodeName?) -> Role? { self[node, "role"].flatMap(Role.init(rawValue:)) }
     private func master(of node: NodeName?) -> NodeName? { self[node, "master"].map(NodeName.init) }
 
     var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
@@ -82,7 +55,7 @@ struct AdviceFacts {
 
     func origin(of node: NodeName?) -> SettingOrigin? {
         (container(of: node) ?? anyContainer).map {
-            SettingOrigin(of: $0, server: examination.member(node), language: language)
+            SettingOrigin(of: $0, server: deployment.running(node), language: language)
         }
     }
 
@@ -98,7 +71,7 @@ struct AdviceFacts {
         // Servers with the same address in different deployments have a suffix such as #2.
         return PlaceholderHost.matches(endpoint.host) || endpoint.host.contains("#")
             || isOffline && Endpoint.unmaskedHost(endpoint.host) == nil
-            || !endpoint.hostIsAddress && namedAfterFiles.contains(node.text)
+            || !endpoint.hostIsAddress && details.namedAfterFiles.contains(node.text)
     }
 
     /// Whether a path refers to pasted text or into an archive, so that no command can open it.
@@ -136,16 +109,16 @@ struct AdviceFacts {
         case .host: return endpoint(of: node)?.host
         case .port: return node?.endpoint.map { String($0.port) }
         case .busPort: return self[node, "bus_port"] ?? node?.endpoint.map { String($0.port + NodePorts.busOffset) }
-        case .group where examination.kind == .files: return monitors.first { $0["server"] == node }?["name"]
+        case .group where examination.kind == .files: return details.monitors.first { $0.server == node }?.group
         case .sentinels where examination.kind == .files:
-            return monitors.filter { node == nil || $0["server"] == node }.map { $0["sentinel"] as NodeName }
+            return details.monitors.filter { node == nil || $0.server == node }.map(\.sentinel)
                 .withoutDuplicates.joined(separator: " ")
-        case .group: return examination.copies.sentinels.first { node.map($0.members.contains) == true }?.group
+        case .group: return deployment.copies.sentinels.first { node.map($0.members.contains) == true }?.group
         case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]
         case .flavour: return flavour(of: node)
         case .cli: return CommandRenderer(facts: self).client(for: node)
         case .volumeAdvice: return origin(of: node)?.volumeAdvice
-        case .replica: return examination.copies.successors(among: replicas(of: node)).first?.node.text
+        case .replica: return deployment.copies.successors(among: replicas(of: node)).first?.node.text
         case .peer:
             let onOtherHost = running.first { self[$0, "host"] != node?.endpoint?.host }
             return (onOtherHost ?? running.first { $0 != node })?.text
@@ -155,66 +128,11 @@ struct AdviceFacts {
             return members.isEmpty ? node?.text : members.joined(separator: " ")
         case .servers:
             guard !isCluster, let node else { return servers.joined(separator: " ") }
-            return examination.copies.shard(of: node).map(\.node).filter(servers.contains).joined(separator: " ")
+            return deployment.copies.shard(of: node).map(\.node).filter(servers.contains).joined(separator: " ")
         case .masters: return having(role: .master).joined(separator: " ")
         case .sentinels: return having(role: .sentinel).joined(separator: " ")
         case .seed: return running.first?.text ?? (examination.kind == .capture ? nodes.first?.text : nil)
         }
     }
 
-    /// The failover options of a master as arguments of SENTINEL SET, from this Sentinel or else from another one.
-    func sentinelOptions(of group: String, preferring sentinel: NodeName?) -> [String] {
-        let sql = """
-            SELECT down_after_ms AS "down-after-milliseconds", failover_timeout_ms AS "failover-timeout",
-                parallel_syncs AS "parallel-syncs"
-            FROM sentinel_master WHERE name = ? ORDER BY node IS ? DESC, node LIMIT 1
-            """
-        let rows = withWarningOnFailure("the options of the Sentinel could not be added to the advice") {
-            try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [group, sentinel]) }
-        }
-        guard let row = rows?.first else { return [] }
-        return row.flatMap { name, value in Int.fromDatabaseValue(value).map { [name, String($0)] } ?? [] }
-    }
-
-    /// Pairs each Sentinel with the servers of its deployment; the row of a server's own master name comes first.
-    private static let monitorQuery = """
-        SELECT m.node AS sentinel, nullif(m.name, '\(StatedFault.unnamedMaster)') AS name, f.node AS server
-        FROM sentinel_monitor AS m
-        JOIN config_file AS f ON coalesce(f.deployment, '') = m.deployment
-        LEFT JOIN member AS r ON r.node = f.node
-        ORDER BY m.master = coalesce(r.master, f.node) DESC, m.node
-        """
-
-    private static let namedAfterFilesQuery = """
-        SELECT f.node FROM config_file AS f WHERE f.in_container IS NOT 1 AND NOT EXISTS (
-            SELECT 1 FROM config AS c WHERE instr(' ' || c.value || ' ', ' ' || f.host || ' ')
-                AND c.name IN ('bind', 'cluster-announce-ip', 'replicaof', 'slaveof'))
-        """
-
-    private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
-    private static let tlsServerQuery = "SELECT server FROM flow WHERE kind = 'tls' AND server_bytes > 0"
-
-    /// The file name of a systemd template does not contain the name of its instance, so templates are left out.
-    private static let query = """
-        SELECT n.node, n.host, n.state, n.origin, n.role, n.flavour, n.bus_port, n.known_nodes, n.auth_required,
-            n.service, m.master, m.fail_votes, s.start_folder, coalesce(n.id, m.id) AS id, coalesce(p.pid, i.pid) AS pid,
-            coalesce(p.machine, s.machine) AS machine, coalesce(n.config_file, s.config_file) AS config_file,
-            coalesce(s.folder, \(setting("dir"))) AS dir, coalesce(s.log_file, \(setting("logfile"))) AS logfile,
-            \(setting("aclfile")) AS aclfile, coalesce(s.unit, u.source) AS unit, f.chain, f.nft_table,
-            (SELECT min(name) FROM tool WHERE name GLOB '*-cli' AND path IS NOT NULL HAVING count(*) = 1) AS only_client
-        FROM node AS n
-        LEFT JOIN member AS m ON m.node = n.node
-        LEFT JOIN process AS i ON i.node = n.node
-        LEFT JOIN host_process AS p ON p.node = n.node
-        LEFT JOIN stopped_server AS s ON s.node = n.node
-        LEFT JOIN supervisor AS u ON u.config = n.config_file AND u.source NOT GLOB '*@.*'
-        LEFT JOIN firewall_rule AS f ON f.rowid = (SELECT rowid FROM firewall_rule
-            WHERE machine = p.machine AND (direction = 'in' OR chain GLOB 'ufw-*')
-            ORDER BY chain GLOB 'ufw-*' DESC, packets DESC)
-        GROUP BY n.node ORDER BY n.seed DESC, n.node
-        """
-
-    private static func setting(_ name: String) -> String {
-        "(SELECT value FROM config WHERE node = n.node AND name = '\(name)' ORDER BY origin <> 'live', shadowed)"
-    }
 }

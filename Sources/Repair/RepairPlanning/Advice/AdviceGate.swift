@@ -1,14 +1,14 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import HostAccess
 import Hosts
 import Localization
 import RESP
 import RuleFormat
-import Samples
 import ServerConnection
 
 /// Checks the actions of advice with the gate, and renders them.
@@ -22,12 +22,12 @@ struct AdviceGate {
     private var followsDanger = false
     /// The blockers of the advice of each rule; thousands of findings come from a few rules.
     private var blockersByRule: [String?: [Finding]] = [:]
-    private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
+    private lazy var files = facts.examination.deployment.files
 
     init(_ facts: AdviceFacts, gate: Gate? = nil) {
         self.facts = facts
         self.gate = gate ?? Gate(facts.examination)
-        self.gate.state.language = facts.language
+        self.gate.language = facts.language
     }
 
     /// The advice with its risks, notes and commands.
@@ -35,8 +35,8 @@ struct AdviceGate {
         guard !advice.isEmpty else { return [] }
         // A finding does not block its own remedy.
         let rule = finding?.rule.id
-        gate.state.blockers = blockersByRule[rule] ?? facts.examination.diagnosis.blockers.filter { $0.rule.id != rule }
-        blockersByRule[rule] = gate.state.blockers
+        gate.blockers = blockersByRule[rule] ?? facts.examination.diagnosis.blockers.filter { $0.rule.id != rule }
+        blockersByRule[rule] = gate.blockers
         followsDanger = false
         let steps = warnings(finding).map { Instruction($0) } + advice.map { render($0, for: finding) }
         guard finding?.rule.isInference == true, steps.contains(where: { $0.risk == .destructive }) else {
@@ -168,8 +168,9 @@ struct AdviceGate {
                 return false
             }
             guard !action.nodes.isEmpty else { return nil }
-            let servers = action.nodes.compactMap(facts.examination.member)
-            guard rewrite == .rewriteConfig, enablesAOF || servers.contains(where: facts.examination.isWritingFirstAOF)
+            let servers = action.nodes.compactMap(facts.examination.deployment.running)
+            guard rewrite == .rewriteConfig,
+                enablesAOF || servers.contains(where: facts.examination.deployment.files.isWritingFirstAOF)
             else { return action }
             notes.append(
                 facts.language.localized(
@@ -193,8 +194,8 @@ struct AdviceGate {
             return .noConfigFile
         }
         let examination = facts.examination
-        let isUnread = examination.kind == .live && !files.hasReadFile(of: node, for: rewrite)
-        if isUnread, !examination.sample.commandLine.rewritesUnreadFiles { return .unreadFile }
+        let isUnread = examination.kind == .live && !files.hasReadFile(of: node, for: rewrite.savedFile)
+        if isUnread, !examination.commandLine.rewritesUnreadFiles { return .unreadFile }
         if rewrite == .rewriteConfig, !examination.commandLinePasswords(of: node).isEmpty {
             return .commandLinePassword
         }
@@ -217,14 +218,14 @@ struct AdviceGate {
     private func warnings(_ finding: Finding?) -> [String] {
         guard let finding, finding.rule.harm != .loss else { return [] }
         guard finding.ownSeverity >= .error || finding.rule.hasFixedSeverity else { return [] }
-        let near = finding.nodes.filter(gate.state.copies.contains).flatMap {
-            gate.state.disconnectedDatasets(near: $0)
+        let near = finding.nodes.filter(gate.deployment.copies.contains).flatMap {
+            gate.deployment.disconnectedDatasets(near: $0)
         }
         return Set(near.map(\.node)).sorted().compactMap { node in
             if let warning = warning(forHung: node) { return warning }
-            let copy = gate.state.copies[node]
-            guard let master = copy.master.map({ gate.state.copies[$0] }),
-                gate.state.copies.survival(of: copy, under: master) == .lacking
+            let copy = gate.deployment.copies[node]
+            guard let master = copy.master.map({ gate.deployment.copies[$0] }),
+                gate.deployment.copies.survival(of: copy, under: master) == .lacking
             else { return nil }
             let own = copy.summary(gate.language)
             let new = master.summary(gate.language)
@@ -240,8 +241,8 @@ struct AdviceGate {
     /// A hung replica has missed the loss of its master's data, and syncs as soon as it runs again.
     private func warning(forHung replica: NodeName) -> String? {
         let examination = facts.examination
-        guard let master = gate.state.copies[replica].master,
-            examination.absentMembers.contains(where: { $0.node == replica && $0.reason == .hung }),
+        guard let master = gate.deployment.copies[replica].master,
+            examination.deployment.scan.absentMembers.contains(where: { $0.node == replica && $0.reason == .hung }),
             examination.diagnosis.unfilteredFindings.contains(where: {
                 $0.clientEffect == .keysMissing && $0.nodes.first == master
             })
@@ -271,22 +272,22 @@ struct AdviceGate {
     private func verdicts(on action: Instruction.Action) -> [Gate.Verdict?] {
         if action.changesNothing || action.kind == .set && facts.examination.kind == .files { return [] }
         let named = action.nodes.filter { $0.endpoint != nil }
-        let running = named.isEmpty ? gate.state.copies.all.filter { $0.place == .memory }.map(\.node) : named
+        let running = named.isEmpty ? gate.deployment.copies.all.filter { $0.place == .memory }.map(\.node) : named
         let nodes = running.isEmpty ? [AdviceResolver.anyNode] : running
         switch (action.kind, action.operation) {
         case (.run, _), (.set, _):
             let changesMaster = ["REPLICAOF", "SLAVEOF", "CLUSTER REPLICATE"].contains(action.commandName)
             guard changesMaster, action.serverAction != .promote else { return nodes.map { evaluate(action, on: $0) } }
-            guard nodes.allSatisfy(gate.state.copies.contains) else { return [nil] }
+            guard nodes.allSatisfy(gate.deployment.copies.contains) else { return [nil] }
             return named.isEmpty && action.commandName == "CLUSTER REPLICATE"
                 ? [gate.evaluateNewMasterOfAnyReplica()]
                 : nodes.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
         case (.server, .start):
             return named.map { node in
                 var verdict =
-                    Startup.startCommand(of: node, in: facts.examination, copies: gate.state.copies)
+                    Startup.startCommand(of: node, in: facts.examination, copies: gate.deployment.copies)
                     .map { gate.evaluate(.onHost(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
-                verdict.refusal = verdict.refusal ?? Startup.roleCorrection(for: node, in: facts.examination)
+                verdict.refuse(Startup.roleCorrection(for: node, in: facts.examination))
                 return verdict
             }
         case (.server, .stop), (.server, .restart): return nodes.map(evaluateRestart)
@@ -309,18 +310,16 @@ struct AdviceGate {
             guard let risk = Self.otherCommands[step.commandName] else { return nil }
             verdict = Gate.Verdict()
             verdict.risk = risk
-            if step.commandName == "BGSAVE", gate.state.copies[node].unloadedFile == .rdb {
-                verdict.refusal = .unloadedFile(node, file: .rdb)
+            if step.commandName == "BGSAVE", gate.deployment.copies[node].unloadedFile == .rdb {
+                verdict.refuse(.unloadedFile(node, file: .rdb))
             }
         case .promote, .failover:
-            verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node).map { .promotion($0) }
+            verdict.refuse(gate.objection(toPromoting: node).map { .promotion($0) })
         // The platform starts the server again at once.
         case .shutDown where facts.container(of: node) != nil && !verdict.mayLoseData:
             return gate.evaluateRestart(of: node, keepsFiles: true)
         case .assignSlot(let slot, let owner):
-            verdict.refusal =
-                verdict.refusal
-                ?? gate.migrationLossReason { $0.id == owner && !$0.slots.contains(slot) }.map { .slots($0) }
+            verdict.refuse(gate.migrationLossReason { $0.id == owner && !$0.slots.contains(slot) }.map { .slots($0) })
         default: break
         }
         return verdict
@@ -340,9 +339,9 @@ struct AdviceGate {
         let container = facts.container(of: node)
         let isOnVolume = container?.start.mount(of: (facts[node, "dir"] ?? "") + "/")?.isLasting == true
         var verdict = Gate.Verdict()
-        if gate.state.copies[node].place == .memory {
+        if gate.deployment.copies[node].place == .memory {
             verdict = gate.evaluateRestart(of: node, keepsFiles: container?.platform != .kubernetes || isOnVolume)
-        } else if gate.state.copies.contains(node) {
+        } else if gate.deployment.copies.contains(node) {
             verdict = gate.evaluateStart(of: node)
         }
         verdict.risk = max(verdict.risk, .disruptive)

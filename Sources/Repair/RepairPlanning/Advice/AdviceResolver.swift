@@ -3,10 +3,10 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import Gate
 import HostAccess
 import RuleFormat
 import Rules
-import Samples
 
 /// Selects the steps of advice that apply to a row, and fills in their values.
 struct AdviceResolver {
@@ -35,7 +35,7 @@ struct AdviceResolver {
             return false
         }
         let isRepeatedScan = step.kind == .rcdoctor && step.arguments.first == "scan" && step.arguments.last == "--ssh"
-        if isRepeatedScan, facts.examination.kind == .live, facts.examination.sample.commandLine.hasRemoteShell {
+        if isRepeatedScan, facts.examination.kind == .live, facts.examination.commandLine.hasRemoteShell {
             return false
         }
         var environment = (facts.isCluster ? ["cluster"] : []) + (platform.map { ["container", $0.rawValue] } ?? [])

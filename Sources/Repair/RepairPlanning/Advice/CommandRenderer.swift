@@ -1,11 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import HostAccess
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// Writes the actions of one instruction as shell commands for the operator's platform, server and connection.
 struct CommandRenderer {
@@ -21,7 +22,7 @@ struct CommandRenderer {
     private var variables: [String] = []
 
     private var language: Language { facts.language }
-    private var connection: ConnectionArguments { facts.examination.sample.commandLine }
+    private var connection: ConnectionArguments { facts.examination.commandLine }
 
     init(facts: AdviceFacts) { self.facts = facts }
 
@@ -140,7 +141,7 @@ struct CommandRenderer {
             let rest = arguments.dropFirst().filter { $0 != "--ssh" || !hasShell }.map(ShellWord.quoted)
             var connection = self.connection
             // Advice names any member as the target, and each member leads to the whole cluster.
-            connection.cluster?.add(facts.examination.clusterMembers.map(\.endpoint))
+            connection.cluster?.add(facts.examination.deployment.clusterMembers.map(\.endpoint))
             let command = connection.command(arguments.first ?? "", arguments: rest)
             if commands.last != command { commands.append(command) }
         case .kubectl: append(((facts.container(of: node) ?? facts.anyContainer)?.tool ?? ["kubectl"]) + arguments)
@@ -168,7 +169,9 @@ struct CommandRenderer {
     func client(for node: NodeName?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
         let connection = isSentinel(node) || isForSentinel ? self.connection.forSentinels : self.connection
         var options = connection.options
-        if let node, facts.capturedTLSServers.contains(node), !options.contains("--tls") { options.append("--tls") }
+        if let node, facts.details.capturedTLSServers.contains(node), !options.contains("--tls") {
+            options.append("--tls")
+        }
         var password = newPasswords[node].map { ShellLine.joining([$0]) }
         let container = facts.container(of: node) ?? facts.anyContainer
         if let container {
@@ -210,7 +213,7 @@ struct CommandRenderer {
 
     private func isSentinel(_ node: NodeName?) -> Bool {
         facts.role(of: node) == .sentinel
-            || facts.examination.lockedNodes.contains { $0.name == node && $0.isLockedSentinel }
+            || facts.examination.deployment.lockedNodes.contains { $0.name == node && $0.isLockedSentinel }
     }
 
     private mutating func writeClient(_ arguments: [String], on node: NodeName?) {
@@ -229,7 +232,7 @@ struct CommandRenderer {
         let addresses = zip(command, command.dropFirst()).compactMap { host, port in
             Int(port).map { Endpoint(host: host, port: $0) }
         }
-        guard let address = addresses.first, let peer = facts.examination.member(NodeName(address)) else {
+        guard let address = addresses.first, let peer = facts.examination.deployment.running(NodeName(address)) else {
             return command
         }
         let purpose: PeerAddress.Purpose =
@@ -238,7 +241,7 @@ struct CommandRenderer {
             case "MIGRATE": .migration
             default: .replication
             }
-        let target = facts.examination.peerAddress(address, of: peer, for: sender, purpose: purpose)
+        let target = facts.examination.deployment.peerAddress(address, of: peer, for: sender, purpose: purpose)
         if case .meet(_, nil) = Action(command.map { .text($0) }) {
             return Action.meet(peer, at: target).argv.map(\.shown)
         }
@@ -273,7 +276,11 @@ struct CommandRenderer {
         case .status where !hasUnit: return writeOnHost(["pgrep", "-a", "\(facts.flavour(of: node))-se"], of: node)
         case .start:
             if let node,
-                let start = Startup.startCommand(of: node, in: facts.examination, copies: facts.examination.copies)
+                let start = Startup.startCommand(
+                    of: node,
+                    in: facts.examination,
+                    copies: facts.examination.deployment.copies
+                )
             {
                 if let obstacle = Startup.objection(toBinaryOf: start, for: node, in: facts.examination) {
                     return notes.append(obstacle.text(in: language))
@@ -283,7 +290,7 @@ struct CommandRenderer {
             if !hasUnit, let file = facts.value(.configFile, of: node),
                 let directory = facts[node, "start_folder"]
             {
-                let start = ServerStart(
+                let start = StartCommand(
                     executable: "\(facts.flavour(of: node))-server",
                     config: file,
                     directory: directory

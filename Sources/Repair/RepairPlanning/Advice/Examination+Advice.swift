@@ -2,10 +2,10 @@ package import ClusterModel
 package import Diagnosis
 package import Examination
 import Facts
+import Gate
 package import Localization
 package import RuleFormat
 package import Rules
-import Samples
 
 extension Examination {
     /// The language that the rules were loaded in, which is also used for the messages of a plan.
@@ -13,12 +13,12 @@ extension Examination {
 
     /// The targets and connection options with which a subcommand examines the same servers, quoted for a shell.
     package func arguments(of subcommand: String) -> [String] {
-        sample.commandLine.arguments(of: subcommand, targets.map(ShellWord.quoted))
+        commandLine.arguments(of: subcommand, targets.map(ShellWord.quoted))
     }
 
     /// The complete command that applies a plan, by default all repairs; `arguments` must be quoted for a shell.
     package func command(applying plan: RepairPlan? = nil, adding arguments: [String] = []) -> String {
-        (plan ?? RepairPlan()).applyCommand(for: targets, connection: sample.commandLine, options: arguments)
+        (plan ?? RepairPlan()).applyCommand(for: targets, connection: commandLine, options: arguments)
     }
 }
 
@@ -45,7 +45,6 @@ package struct Adviser {
             kind: .pasted,
             store: store,
             diagnosis: diagnosis,
-            sample: LiveSample(),
             started: "",
             targets: [],
             seconds: 0

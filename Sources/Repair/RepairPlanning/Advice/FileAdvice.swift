@@ -1,7 +1,7 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RuleFormat
 
@@ -35,24 +35,5 @@ extension Instruction.Action {
         }
         // Never recursive, because a directory may also hold the files of other programs.
         return "chown \(ShellLine.joining(arguments)) && chmod u+rwX \(paths)"
-    }
-}
-
-extension Gate {
-    /// Evaluates advice to set a data file aside, after which the server starts without its dataset.
-    ///
-    /// - Returns: nil if the server is not known.
-    func evaluateSettingAside(on node: NodeName) -> Verdict? {
-        guard state.copies.contains(node) else { return nil }
-        var verdict = Verdict()
-        let hasSource = state.copies.shard(of: node).contains { $0.node != node && $0.process?.isMaster == true }
-        if state.copies[node].place == .memory {
-            verdict.markDestructive(because: language.localized("\(node) is running, and may still use the file."))
-        } else if !hasSource {
-            verdict.markDestructive(
-                because: language.localized("\(node) would start empty, and has no running master to sync from.")
-            )
-        }
-        return verdict
     }
 }

@@ -1,6 +1,8 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RuleFormat
 
@@ -25,7 +27,7 @@ struct RefusedActions {
             if action.kind == .set, isRenderedAsSetting { return action }
             // Without a node, the operator may pick any server.
             let nodes = action.nodes.isEmpty ? facts.servers : action.nodes
-            let refusals = nodes.map { facts.refusedCommands.refusal(of: action.command, on: $0) }
+            let refusals = nodes.map { facts.deployment.scan.refusal(of: action.command, on: $0) }
             guard let refusal = refusals.compactMap(\.self).first else { return action }
             let accepting = zip(nodes, refusals).filter { $1 == nil }.map(\.0)
             if action.nodes.isEmpty, !accepting.isEmpty { return action }

@@ -1,5 +1,7 @@
 import ClusterModel
 import Diagnosis
+import Examination
+import Gate
 import Localization
 import RuleFormat
 
@@ -28,7 +30,7 @@ extension AdviceGate {
             // Before 7.0, a Sentinel authenticates only when it connects.
             commands.append(["SENTINEL", "RESET", group])
         }
-        let options = facts.sentinelOptions(of: group, preferring: monitor.nodes.first)
+        let options = facts.examination.sentinelOptions(of: group, preferring: monitor.nodes.first)
         if !options.isEmpty { commands.append(["SENTINEL", "SET", group] + options) }
         notes.append(
             facts.language.localized(

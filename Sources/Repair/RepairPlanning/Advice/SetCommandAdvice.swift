@@ -1,8 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// Finds the advice that `rcdoctor set` can carry out, in place of redis-cli commands for each node.
 struct SetCommandAdvice {

@@ -2,10 +2,10 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import Platform
 import RuleFormat
-import Samples
 
 /// Applies the checks of `ok-to-stop` to advice that stops or restarts a server.
 ///
@@ -16,9 +16,7 @@ struct StopAdvice {
     private static let wait = ["--wait", "1m"]
 
     private let facts: AdviceFacts
-    private lazy var state = withWarningOnFailure("a restart in the advice could not be checked") {
-        try ServiceState(facts.examination)
-    }
+    private lazy var gate = Gate(facts.examination)
     private var checkCount = 0
 
     init(facts: AdviceFacts) { self.facts = facts }
@@ -27,23 +25,16 @@ struct StopAdvice {
     mutating func objection(to action: Instruction.Action, for finding: Finding?) -> String? {
         let language = facts.language
         let unchecked = language.localized("rcdoctor has not checked that the server can be stopped safely.")
-        guard facts.examination.kind == .live, !action.nodes.isEmpty, checkCount < Self.maximumChecks, let state else {
+        guard facts.examination.kind == .live, !action.nodes.isEmpty, checkCount < Self.maximumChecks else {
             return unchecked
         }
         for node in action.nodes {
             checkCount += 1
-            let reasons = withWarningOnFailure("a restart in the advice could not be checked") {
-                let drains = Self.drains(node, before: action.operation, facts: facts)
-                return try StopCheck.reasons(
-                    of: node,
-                    willRestart: action.operation == .restart,
-                    drains: drains,
-                    in: state
-                )
-            }
-            guard let reasons else { return unchecked }
+            let drains = Self.drains(node, before: action.operation, facts: facts)
+            let reasons = gate.evaluateStop(of: [node], restart: action.operation == .restart ? [:] : nil).refusals
+                .filter { !drains || !$0.isEndedByDrain }
             // A finding does not block its own remedy.
-            let isOwn = { (reason: any Refusal) in finding != nil && reason as? ServiceObstacle == finding?.obstacle }
+            let isOwn = { (reason: any Refusal) in finding != nil && ServiceObstacle(reason) == finding?.obstacle }
             guard let reason = reasons.first(where: { !isOwn($0) }) else { continue }
             let lead = language.localized("The server can't be stopped safely now.")
             let escape = language.localized("To accept that, leave out the check.")
@@ -59,7 +50,7 @@ struct StopAdvice {
         let hasOneSeed = examination.kind == .live && examination.targets.count <= 1
         let arguments = (hasOneSeed ? examination.targets.map(ShellWord.quoted) : [name]) + [name]
         func command(_ subcommand: String, _ options: [String]) -> String {
-            examination.sample.commandLine.command(subcommand, arguments: arguments + options)
+            examination.commandLine.command(subcommand, arguments: arguments + options)
         }
         let scope = operation == .stop ? ["--no-restart-check"] : []
         guard examination.kind == .live else { return [command("ok-to-stop", scope)] }

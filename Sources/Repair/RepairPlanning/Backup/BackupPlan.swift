@@ -1,9 +1,9 @@
 package import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 package import Examination
+package import Gate
 import RuleFormat
-import Samples
 
 /// Chooses the servers from which `rcdoctor backup` fetches the RDB file of each shard.
 package struct BackupPlan: Sendable {
@@ -31,17 +31,15 @@ package struct BackupPlan: Sendable {
     package private(set) var needsConsent = false
 
     /// - Parameter allowsHarm: whether a server that the sync harms may be the last resort.
-    /// - Throws: a database error if the facts can't be read.
-    package init(_ examination: Examination, allowsHarm: Bool = false) throws {
-        let state = try ServiceState(examination)
-        let memory = try HostMemory(examination)
+    package init(_ examination: Examination, allowsHarm: Bool = false) {
+        let deployment = examination.deployment
         let foreign = ChangeScope.serversOfOtherGroups(in: examination)
-        let masters = examination.sample.nodes.filter { $0.isMasterWithData && !foreign.contains($0.name) }
-        if state.isCluster {
+        let masters = deployment.queried.filter { $0.isMasterWithData && !foreign.contains($0.name) }
+        if deployment.isCluster {
             let uncovered = masters.reduce(SlotSet.all) { $0.subtracting($1.servedSlots) }
             gaps = uncovered.isEmpty ? [] : [.uncoveredSlots(uncovered)]
         } else {
-            gaps = state.masters.filter { examination.member($0) == nil && !foreign.contains($0) }
+            gaps = deployment.scan.shardMasters.filter { deployment.running($0) == nil && !foreign.contains($0) }
                 .map(BackupObstacle.unqueriedMaster)
         }
 
@@ -49,24 +47,24 @@ package struct BackupPlan: Sendable {
         for master in masters.sorted(by: {
             ($0.servedSlots.min() ?? .max, $0.name) < ($1.servedSlots.min() ?? .max, $1.name)
         }) {
-            func source(_ node: NodeSample) -> Source {
-                Source(node: node.name, host: memory.crowdedHost(of: node.name) ?? examination.host(of: node))
+            func source(_ node: Server) -> Source {
+                Source(node: node.name, host: deployment.crowdedHost(of: node.name) ?? deployment.host(of: node))
             }
-            let replicas = state.replicas(of: master).filter { state.mirrors($0) }
-                .compactMap(examination.member)
+            let replicas = deployment.replicas(of: master.name).filter { deployment.mirrors($0) }
+                .compactMap(deployment.running)
                 .sorted { transfers[source($0).host, default: 0] < transfers[source($1).host, default: 0] }
-            gaps += state.copies.attachedReplicas(of: master.name).filter {
-                $0.process?.linkIsUp == false && state.copies[master.name].lacksWrites(of: $0)
+            gaps += deployment.copies.attachedReplicas(of: master.name).filter {
+                $0.process?.linkIsUp == false && deployment.copies[master.name].lacksWrites(of: $0)
             }.map { .writesOnlyOnReplica($0.node) }
             var shard = Shard(master: master.name, slots: master.servedSlots)
             let candidates = (replicas + [master]).map { (node: $0, effect: SyncEffect(on: $0, in: examination)) }
-            func cost(of node: NodeSample, _ effect: SyncEffect) -> Int {
+            func cost(of node: Server, _ effect: SyncEffect) -> Int {
                 !effect.harms.isEmpty ? 3 : node.name == master.name ? 2 : effect.writesFile ? 1 : 0
             }
             var hasHarmedSource = false
             for (node, effect) in candidates.sorted(by: { cost(of: $0.node, $0.effect) < cost(of: $1.node, $1.effect) })
             {
-                if let obstacle = memory.obstacle(toForking: node) {
+                if let obstacle = deployment.obstacle(toForking: node) {
                     shard.obstacles.append(obstacle)
                 } else if effect.harms.isEmpty || allowsHarm {
                     shard.sources.append(source(node))
@@ -82,28 +80,24 @@ package struct BackupPlan: Sendable {
     }
 }
 
-extension ServiceState {
+extension Deployment {
     /// Whether a replica is connected, and nothing suggests that its keys differ from those of its master.
     fileprivate func mirrors(_ replica: NodeName) -> Bool {
-        guard let process = copies[replica].process, let node = examination.member(replica) else { return false }
+        guard let process = copies[replica].process, let node = running(replica) else { return false }
         // Neither a replica's own writes and evictions, nor the commands that it has rejected, change its offset.
         let mayEvict =
-            node.config?["replica-ignore-maxmemory"]?.text != "yes" && node.info?.isPositive("maxmemory") == true
-        let hasRejectedWrites = node.info?.isPositive("unexpected_error_replies") == true
+            node["replica-ignore-maxmemory"] != "yes" && node.maxMemory != nil
         let master = copies[replica].master.map { copies[$0] }
         let hasOwnKeys =
             master.map { $0.position == copies[replica].position && $0.keys != copies[replica].keys } ?? false
-        return process.linkIsUp && !process.isWritableReplica && !mayEvict && !hasRejectedWrites && !hasOwnKeys
-            && contentObstacle(of: replica) == nil
+        return process.linkIsUp && !process.isWritableReplica && !mayEvict && !node.hasRejectedReplicatedWrites
+            && !hasOwnKeys
+            && keyDeficit(of: replica) == nil
     }
 }
 
-extension NodeSample {
-    /// The slots of a cluster node, or all slots for a server outside a cluster.
-    package var servedSlots: SlotSet { nodes.map { $0.myself?.slots ?? SlotSet() } ?? .all }
-
+extension Server {
     fileprivate var isMasterWithData: Bool {
-        state == .answered && !isSentinel && info?.role == .master
-            && (!servedSlots.isEmpty || info?.databases.isEmpty == false)
+        isExamined && !isSentinel && isMaster && (!servedSlots.isEmpty || hasKeys)
     }
 }

@@ -1,20 +1,19 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
-import Samples
+import Gate
 
 /// Plans coordinated failovers to fully synced replicas, which lose no acknowledged write.
 ///
-/// The planner chooses the successors among the replicas that pass ``PromotionCheck``. ``HandoverSteps`` and
+/// The planner chooses the successors among the replicas that the gate permits. ``HandoverSteps`` and
 /// ``SentinelHandoverPlanner`` write the steps.
 struct HandoverPlanner {
-    private let promotion: PromotionCheck
+    let successors: Successors
     private let handoverSteps: HandoverSteps
-    private let files: ConfigEdits
 
-    var state: ServiceState { promotion.state }
-    private var examination: Examination { state.examination }
-    private var respondingMasters: [NodeSample] { state.masters.compactMap(examination.member) }
+    private var deployment: Deployment { successors.deployment }
+    private var examination: Examination { successors.examination }
+    private var respondingMasters: [Server] { deployment.scan.shardMasters.compactMap(deployment.running) }
 
     /// Creates a planner whose steps belong to this origin and finding.
     ///
@@ -27,10 +26,9 @@ struct HandoverPlanner {
         finding: String,
         isForUpgrade: Bool = false,
         endsOutage: Bool = false
-    ) throws(PlanningError) {
-        promotion = try PromotionCheck(examination, isForUpgrade: isForUpgrade, endsOutage: endsOutage)
-        handoverSteps = HandoverSteps(promotion: promotion, origin: origin, finding: finding)
-        files = ConfigEdits(examination.store, language: examination.language)
+    ) {
+        successors = Successors(examination, isForUpgrade: isForUpgrade, endsOutage: endsOutage)
+        handoverSteps = HandoverSteps(successors: successors, origin: origin, finding: finding)
     }
 
     // MARK: - Draining
@@ -38,34 +36,34 @@ struct HandoverPlanner {
     /// The steps that demote these nodes, preferring successors on the hosts with the fewest masters.
     func drain(_ nodes: [NodeName]) throws(PlanningError) -> [RepairStep] {
         let masters = respondingMasters
-        var mastersPerHost = Dictionary(grouping: masters, by: examination.host).mapValues(\.count)
+        var mastersPerHost = Dictionary(grouping: masters, by: deployment.host).mapValues(\.count)
         var steps: [RepairStep] = []
         for master in masters where nodes.contains(master.name) {
             let successor = try bestSuccessor(of: master, avoiding: nodes, mastersPerHost: mastersPerHost)
-            mastersPerHost[examination.host(of: successor), default: 0] += 1
+            mastersPerHost[deployment.host(of: successor), default: 0] += 1
             steps += try handover(from: master, to: successor, avoiding: nodes)
         }
         return steps
     }
 
     /// The eligible replica that needs no consent and has the fewest caveats; the number of masters on its host breaks a tie.
-    private func bestSuccessor(of master: NodeSample, avoiding drained: [NodeName], mastersPerHost: [String: Int])
-        throws(PlanningError) -> NodeSample
+    private func bestSuccessor(of master: Server, avoiding drained: [NodeName], mastersPerHost: [String: Int])
+        throws(PlanningError) -> Server
     {
-        func rank(_ replica: NodeSample) -> (differences: Int, caveats: Int, mastersOnHost: Int) {
+        func rank(_ replica: Server) -> (differences: Int, caveats: Int, mastersOnHost: Int) {
             (
-                promotion.objection(toSettingsOf: replica.name)?.differences.count ?? 0,
-                promotion.caveats(of: replica.name).count,
-                mastersPerHost[examination.host(of: replica), default: 0]
+                successors.objection(toSettingsOf: replica.name)?.differences.count ?? 0,
+                successors.caveats(of: replica.name).count,
+                mastersPerHost[deployment.host(of: replica), default: 0]
             )
         }
 
-        let replicas = state.replicas(of: master).filter { !drained.contains($0) }
+        let replicas = deployment.replicas(of: master.name).filter { !drained.contains($0) }
         if replicas.isEmpty { throw PlanningError(HandoverObstacle.noReplica(master: master.name)) }
-        let eligible = promotion.eligibleReplicas(among: replicas, of: master)
+        let eligible = replicas.filter { successors.obstacle(toPromoting: $0) == nil }.compactMap(deployment.running)
         if let best = eligible.min(by: { rank($0) < rank($1) }) { return best }
 
-        let obstacles = replicas.compactMap { promotion.obstacle(toPromoting: $0, over: master) }
+        let obstacles = replicas.compactMap { successors.obstacle(toPromoting: $0) }
         throw PlanningError(HandoverObstacle.noEligibleReplica(master: master.name, obstacles: obstacles))
     }
 
@@ -74,16 +72,16 @@ struct HandoverPlanner {
     /// The steps that promote these replicas; a node that is a master already needs none.
     func promote(_ nodes: [NodeName]) throws(PlanningError) -> [RepairStep] {
         var steps: [RepairStep] = []
-        for node in nodes where !state.masters.contains(node) {
-            if let failure = state.failure(of: node) { throw PlanningError(failure) }
-            guard let master = master(of: node), let replica = examination.member(node) else {
+        for node in nodes where !deployment.scan.shardMasters.contains(node) {
+            if let failure = deployment.failure(of: node) { throw PlanningError(failure) }
+            guard let master = master(of: node), let replica = deployment.running(node) else {
                 throw PlanningError(HandoverObstacle.notReplica(node))
             }
-            let shard = [master.name] + state.replicas(of: master)
+            let shard = [master.name] + deployment.replicas(of: master.name)
             if let otherRequested = shard.first(where: { $0 != node && nodes.contains($0) }) {
                 throw PlanningError(HandoverObstacle.sameShard(node, otherRequested))
             }
-            if let obstacle = promotion.obstacle(toPromoting: node, over: master) { throw PlanningError(obstacle) }
+            if let obstacle = successors.obstacle(toPromoting: node) { throw PlanningError(obstacle) }
             if let planner = sentinelPlanner(for: master) {
                 // A Sentinel picks the successor itself, so the plan must make sure that it picks this replica.
                 let requiredSuccessor = try planner.requireSelection(of: node)
@@ -95,8 +93,8 @@ struct HandoverPlanner {
         return steps
     }
 
-    private func master(of replica: NodeName) -> NodeSample? {
-        respondingMasters.first { master in state.replicas(of: master).contains(replica) }
+    private func master(of replica: NodeName) -> Server? {
+        respondingMasters.first { master in deployment.replicas(of: master.name).contains(replica) }
     }
 
     // MARK: - Spreading
@@ -105,33 +103,33 @@ struct HandoverPlanner {
     ///
     /// A master stays where it is rather than hand its keys to a replica that keeps them less well.
     func spread() -> [RepairStep] {
-        let successions = bestSuccessions { replica, master in
-            promotion.obstacle(toPromoting: replica, over: master) == nil
-                && promotion.objection(toSettingsOf: replica) == nil
+        let successions = bestSuccessions { replica in
+            successors.obstacle(toPromoting: replica) == nil
+                && successors.objection(toSettingsOf: replica) == nil
         }
         return successions.flatMap { handoverSteps.clusterHandover(from: $0.master, to: $0.successor) }
     }
 
     /// The masters that would be better placed elsewhere, but whose replicas there have other settings.
     var mastersHeldBack: [(master: NodeName, objection: ReceiverObjection)] {
-        let successions = bestSuccessions { replica, master in
-            switch promotion.obstacle(toPromoting: replica, over: master) {
+        let successions = bestSuccessions { replica in
+            switch successors.obstacle(toPromoting: replica) {
             case nil, .receiver: true
             default: false
             }
         }
         return successions.compactMap { master, successor in
-            promotion.objection(toSettingsOf: successor.name).map { (master.name, $0) }
+            successors.objection(toSettingsOf: successor.name).map { (master.name, $0) }
         }
     }
 
-    private func bestSuccessions(where isEligible: (_ replica: NodeName, _ master: NodeSample) -> Bool)
-        -> [(master: NodeSample, successor: NodeSample)]
+    private func bestSuccessions(where isEligible: (_ replica: NodeName) -> Bool)
+        -> [(master: Server, successor: Server)]
     {
-        guard state.isCluster else { return [] }
+        guard deployment.isCluster else { return [] }
         let masters = respondingMasters
         let eligibleReplicas = masters.map { master in
-            state.replicas(of: master).filter { isEligible($0, master) }.compactMap(examination.member)
+            deployment.replicas(of: master.name).filter(isEligible).compactMap(deployment.running)
         }
         let shards = zip(masters, eligibleReplicas).map { master, replicas in
             MasterPlacement.Shard(place: place(of: master), candidates: ([master] + replicas).map(place))
@@ -145,9 +143,9 @@ struct HandoverPlanner {
         }
     }
 
-    private func place(of node: NodeSample) -> MasterPlacement.Place {
-        let host = examination.host(of: node)
-        return MasterPlacement.Place(host: host, zone: state.zones[node.name] ?? host)
+    private func place(of node: Server) -> MasterPlacement.Place {
+        let host = deployment.host(of: node)
+        return MasterPlacement.Place(host: host, zone: deployment.hosts.zones[node.name] ?? host)
     }
 
     // MARK: - Interrupted handovers
@@ -156,17 +154,17 @@ struct HandoverPlanner {
     ///
     /// They save the new roles, and point the replicas of a former master at its successor.
     func finishEarlierHandovers(of nodes: [NodeName]) -> [RepairStep] {
-        let roles = promotion.roles
+        let roles = successors.roles
         let servers = roles.groups(of: nodes)
         let formerMasters = servers.filter { hasHandedOver($0, involving: nodes) }
 
         var serversWithNewRole = Set(formerMasters.map(\.name))
         var redirections: [RepairStep] = []
         for formerMaster in formerMasters {
-            guard let successorName = state.copies[formerMaster.name].master else { continue }
+            guard let successorName = deployment.copies[formerMaster.name].master else { continue }
             serversWithNewRole.insert(successorName)
-            guard let successor = examination.member(successorName) else { continue }
-            redirections += handoverSteps.redirect(state.replicas(of: formerMaster), to: successor)
+            guard let successor = deployment.running(successorName) else { continue }
+            redirections += handoverSteps.redirect(deployment.replicas(of: formerMaster.name), to: successor)
         }
 
         let unsaved = servers.filter { server in
@@ -178,11 +176,11 @@ struct HandoverPlanner {
     }
 
     /// Whether the server has handed its role over, and either the server or its successor is one of these nodes.
-    private func hasHandedOver(_ server: NodeSample, involving nodes: [NodeName]) -> Bool {
+    private func hasHandedOver(_ server: Server, involving nodes: [NodeName]) -> Bool {
         guard server.hasHandedOver else { return false }
         if nodes.contains(server.name) { return true }
-        guard let successor = state.copies[server.name].master else { return false }
-        return nodes.contains(successor) && state.masters.contains(successor)
+        guard let successor = deployment.copies[server.name].master else { return false }
+        return nodes.contains(successor) && deployment.scan.shardMasters.contains(successor)
     }
 
     // MARK: - One handover
@@ -191,12 +189,12 @@ struct HandoverPlanner {
     ///
     /// Only a Sentinel needs `drained` and `requiredSuccessor`, because it picks the successor itself.
     private func handover(
-        from master: NodeSample,
-        to successor: NodeSample,
+        from master: Server,
+        to successor: Server,
         avoiding drained: [NodeName] = [],
         requiring requiredSuccessor: SentinelChoice? = nil
     ) throws(PlanningError) -> [RepairStep] {
-        if state.isCluster { return handoverSteps.clusterHandover(from: master, to: successor) }
+        if deployment.isCluster { return handoverSteps.clusterHandover(from: master, to: successor) }
         if let planner = sentinelPlanner(for: master) {
             return try planner.steps(avoiding: drained, requiring: requiredSuccessor)
         }
@@ -204,10 +202,10 @@ struct HandoverPlanner {
     }
 
     /// Returns nil if no Sentinel monitors the master.
-    private func sentinelPlanner(for master: NodeSample) -> SentinelHandoverPlanner? {
-        let sentinels = state.sentinels(monitoring: master.name)
+    private func sentinelPlanner(for master: Server) -> SentinelHandoverPlanner? {
+        let sentinels = deployment.sentinels(monitoring: master.name)
         let unleased = sentinels.first { !examination.leasedNodes.contains($0.node) }
         guard let sentinel = unleased ?? sentinels.first else { return nil }
-        return SentinelHandoverPlanner(master: master, sentinel: sentinel, handoverSteps: handoverSteps, files: files)
+        return SentinelHandoverPlanner(master: master, sentinel: sentinel, handoverSteps: handoverSteps)
     }
 }

@@ -1,9 +1,9 @@
 package import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 package import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// A change that the operator requests on a working cluster.
 package enum Maintenance: Sendable, Hashable, Codable {
@@ -115,7 +115,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     {
         var examination = examination
         let taken = examination.nodesLeasedByOthers.intersection(drainedNodes?.nodes ?? [])
-        guard taken.isEmpty else { throw PlanningError(examination.lease(of: taken)) }
+        guard taken.isEmpty else { throw PlanningError(Gate(examination).lease(of: taken)) }
         examination.leasedNodes.subtract(namedNodes ?? [])
         var plan: RepairPlan
         switch self {
@@ -152,22 +152,25 @@ package enum Maintenance: Sendable, Hashable, Codable {
         var plan = RepairPlan(maintenance: self)
         // An interrupted handover ends first. The request is then planned again.
         let builder = SettingSteps(origin: origin, finding: origin.label, title: "")
-        plan.steps = examination.servers.flatMap { RemoveFence.steps(on: $0, in: examination, builder: builder) }
+        plan.steps = examination.deployment.servers.flatMap {
+            RemoveFence.steps(on: $0, in: examination, builder: builder)
+        }
         guard plan.steps.isEmpty else { return plan }
 
         let isForUpgrade = if case .drainForUpgrade = self { true } else { false }
-        let planner = try HandoverPlanner(
+        let planner = HandoverPlanner(
             examination,
             origin: origin,
             finding: origin.label,
             isForUpgrade: isForUpgrade,
             endsOutage: endsOutage
         )
-        let state = planner.state
-        try PlanningError.requireNone(of: state.obstacles)
+        let gate = planner.successors.gate
+        let deployment = gate.deployment
+        try PlanningError.requireNone(of: gate.obstaclesToPlannedWork)
         if let selection = drainedNodes {
             plan.steps = try planner.drain(selection.nodes)
-            try PlanningError.requireNone(of: state.obstacles(toLeasing: selection.nodes))
+            try PlanningError.requireNone(of: gate.obstacles(toLeasing: selection.nodes))
         } else if case .failover(let selection) = self {
             plan.steps = try planner.promote(selection.servers(in: examination))
         } else if case .failback(let nodes) = self {
@@ -176,9 +179,11 @@ package enum Maintenance: Sendable, Hashable, Codable {
             // A node that is still starting would get no master role.
             let muted = Set(examination.diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
             let ignored = muted.union(examination.leasedNodes)
-            let nodes = examination.sample.nodes.map(\.name).filter { !ignored.contains($0) }
+            let nodes = examination.deployment.queried.map(\.name).filter { !ignored.contains($0) }
             try PlanningError.requireNone(
-                of: nodes.compactMap { state.copies[$0].master == nil ? state.failure(of: $0) : state.delay(of: $0) }
+                of: nodes.compactMap {
+                    deployment.copies[$0].master == nil ? deployment.failure(of: $0) : deployment.delay(of: $0)
+                }
             )
             plan.steps = planner.spread()
         }
@@ -197,21 +202,21 @@ package enum Maintenance: Sendable, Hashable, Codable {
     func unmetRoles(in examination: Examination) -> UnmetGoal? {
         guard isHandover else { return nil }
         if let fenced = examination.fencedServer { return .fenced(fenced) }
-        let nodes = (namedNodes ?? []).filter { !examination.isSentinel($0) }
+        let nodes = (namedNodes ?? []).filter { !examination.deployment.isSentinel($0) }
         for node in nodes {
-            let server = examination.member(node)
-            let servesKeys = server?.info?.role == .master && server?.nodes?.myself?.slots.isEmpty != true
+            let server = examination.deployment.running(node)
+            let servesKeys = server?.isMaster == true && server?.view?.myself?.slots.isEmpty != true
             if drainedNodes != nil, servesKeys { return .stillMaster(node) }
             if drainedNodes == nil, !servesKeys { return server == nil ? .stoppedMaster(node) : .notMaster(node) }
         }
-        let roles = SavedRoles(examination)
+        let roles = SavedRoles(examination.deployment)
         let unsaved = roles.groups(of: nodes).filter(roles.isUnsaved)
         return unsaved.isEmpty ? nil : .unsavedRoles(unsaved.map(\.name))
     }
 
     /// The servers whose saved roles can't be verified, because their config files were not read.
     package func serversWithUnreadRoles(in examination: Examination) -> [NodeName] {
-        let roles = SavedRoles(examination)
+        let roles = SavedRoles(examination.deployment)
         return roles.groups(of: namedNodes ?? []).map(\.name).filter(roles.hasUnreadFile)
     }
 }

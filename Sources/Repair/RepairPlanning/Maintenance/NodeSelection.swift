@@ -1,12 +1,12 @@
 package import ClusterModel
+import Deployment
 import Diagnosis
 package import Examination
 import Facts
-import GRDB
+import Gate
 import Hosts
 import Platform
 import Rules
-import Samples
 import ServerConnection
 
 /// The servers and Sentinels that the operator has named by address, node ID, host or pod.
@@ -57,7 +57,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
 
     /// The selected nodes without Sentinels; throws unless there is one for each name.
     func servers(in examination: Examination) throws(PlanningError) -> [NodeName] {
-        let servers = nodes.filter { examination.member($0)?.isSentinel != true }
+        let servers = nodes.filter { examination.deployment.running($0)?.isSentinel != true }
         guard servers.count == Set(names).count else {
             throw PlanningError(HandoverObstacle.unclearReplica(names: names, serverCount: servers.count))
         }
@@ -80,13 +80,10 @@ package struct NodeSelection: Sendable, Hashable, Codable {
     }
 
     private static func identities(in examination: Examination) async throws -> [NodeName: Identity] {
-        var known: [NodeName: Identity] = try examination.store.read { db in
-            try Row.fetchAll(db, sql: knownNames).reduce(into: [:]) {
-                $0[$1["node"] as NodeName, default: Identity()].add($1["name"] as String)
-            }
-        }
+        var known: [NodeName: Identity] = [:]
+        for (node, name) in try examination.knownNames() { known[node, default: Identity()].add(name) }
         var addresses: [String: Set<String>] = [:]
-        for node in examination.sample.nodes {
+        for node in examination.deployment.queried {
             known[node.name]?.id = node.id?.text ?? ""
             let host = node.endpoint.host
             if addresses[host] == nil, examination.hosts.containers.isEmpty {
@@ -97,16 +94,6 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         return known
     }
 
-    /// A target that neither responds nor is known to another node is left out, as it may be mistyped.
-    private static let knownNames = """
-        SELECT node, name FROM (
-          SELECT node, node AS name FROM node UNION SELECT node, address FROM alias
-          UNION SELECT node, machine FROM placement UNION SELECT node, machine FROM host_process
-          UNION SELECT node, pod FROM pod UNION SELECT node, machine FROM pod)
-        WHERE name IS NOT NULL AND node IN (
-          SELECT node FROM member UNION SELECT peer FROM sentinel_peer UNION SELECT node FROM pod
-          UNION SELECT node FROM node WHERE state <> 'refused')
-        """
 }
 
 extension RepairPlan.DeclaredLoss {
@@ -118,7 +105,7 @@ extension RepairPlan.DeclaredLoss {
     ///
     /// - Throws: a database error if the facts can't be read.
     package init(resolving names: [String], promoting replicas: [String]?, in examination: Examination) async throws {
-        let members = Member.all(in: examination)
+        let members = Member.all(in: examination.deployment)
         func resolve(_ names: [String], isExact: (Member, String) -> Bool) async throws -> [String] {
             var resolved: [String] = []
             for name in names {

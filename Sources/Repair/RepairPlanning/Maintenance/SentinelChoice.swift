@@ -1,5 +1,5 @@
 package import ClusterModel
-package import Samples
+package import Deployment
 
 /// The replica that a Sentinel must promote, although SENTINEL FAILOVER takes no replica.
 ///
@@ -19,11 +19,11 @@ package struct SentinelChoice: Sendable, Hashable, Codable {
     /// - Parameters:
     ///   - entries: the Sentinel's reply to SENTINEL REPLICAS.
     ///   - priorities: the values that the candidates report themselves.
-    package func rivals(among entries: [SentinelEntry], priorities: [NodeName: Int]) -> [NodeName] {
+    package func rivals(among entries: [MonitoredInstance], priorities: [NodeName: Int]) -> [NodeName] {
         var values = priorities.mapValues { [$0] }
         var isResponsive = false
-        for entry in entries where !entry.hasFlag("s_down") && entry.integer("port") != 0 {
-            guard let name = entry.text("name"), let priority = entry.integer("slave-priority") else { continue }
+        for entry in entries where !entry.isDown && entry.endpoint?.port != 0 {
+            guard let name = entry.name, let priority = entry.priority else { continue }
             let node = listedNames[name] ?? NodeName(name)
             values[node, default: []].append(priority)
             if node == replica, entry.isFresh { isResponsive = true }
@@ -31,12 +31,5 @@ package struct SentinelChoice: Sendable, Hashable, Codable {
         let own = values.removeValue(forKey: replica) ?? []
         let limit = isResponsive && !own.contains(0) ? own.max() ?? .max : .max
         return values.filter { $0.value.contains { $0 > 0 && $0 <= limit } }.keys.sorted()
-    }
-}
-
-extension SentinelEntry {
-    /// Whether the last replies are well within Sentinel's limits for a promotion: 5 s for PING, and 30 s for INFO.
-    fileprivate var isFresh: Bool {
-        !hasFlag("disconnected") && integer("last-ok-ping-reply") ?? 0 < 3000 && integer("info-refresh") ?? 0 < 25_000
     }
 }

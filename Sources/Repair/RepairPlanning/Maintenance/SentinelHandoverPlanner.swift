@@ -1,12 +1,12 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// Plans the handover of one master that a Sentinel monitors.
 ///
@@ -16,22 +16,22 @@ struct SentinelHandoverPlanner {
     private struct ListedReplica {
         let name: NodeName
         /// Nil if `replica-announced no` hides the replica from SENTINEL REPLICAS.
-        let entry: SentinelEntry?
+        let entry: MonitoredInstance?
     }
 
     /// The default of replica-priority.
     private static let defaultPriority = 100
 
-    let master: NodeSample
+    let master: Server
     /// The Sentinel that performs the failover.
     let sentinel: Copies.Sentinel
     let handoverSteps: HandoverSteps
-    let files: ConfigEdits
+    private var files: ConfigEdits { deployment.files }
 
-    private var promotion: PromotionCheck { handoverSteps.promotion }
-    private var state: ServiceState { promotion.state }
-    private var examination: Examination { state.examination }
-    private var language: Language { state.language }
+    private var successors: Successors { handoverSteps.successors }
+    private var deployment: Deployment { successors.deployment }
+    private var examination: Examination { successors.examination }
+    private var language: Language { successors.language }
 
     /// The failover, and the step that saves the role of the old master unless the failover does so itself.
     ///
@@ -73,18 +73,18 @@ struct SentinelHandoverPlanner {
 
     /// The parameters of the failover step: the replicas that may be promoted, and how writes are paused.
     private func handover(among replicas: [ListedReplica], editedFiles: [NodeName: String]) -> RepairStep.Handover {
-        var successors: [NodeName: PeerAddress] = [:]
+        var addresses: [NodeName: PeerAddress] = [:]
         for replica in replicas where isCandidate(replica) {
             // A Sentinel learns the addresses of the replicas from their master.
-            let listed = replica.entry?.endpoint ?? state.links[replica.name]?.address
-            guard let endpoint = listed ?? examination.member(replica.name)?.addressAsReplica else { continue }
-            successors[replica.name] = examination.peerAddress(endpoint, usedBy: master, for: master.name)
+            let listed = replica.entry?.endpoint ?? deployment.listedAddress(of: replica.name)
+            guard let endpoint = listed ?? deployment.running(replica.name)?.addressAsReplica else { continue }
+            addresses[replica.name] = deployment.peerAddress(endpoint, usedBy: master, for: master.name)
         }
         // The pause must be much shorter than down-after-milliseconds, or the master would appear to be down.
         let catchUpTimeout: Duration = min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5))
         return RepairStep.Handover(
             master: master.name,
-            successors: successors,
+            successors: addresses,
             catchUpTimeout: catchUpTimeout,
             editedFiles: editedFiles.isEmpty ? nil : editedFiles,
             fence: WriteFence(for: master)
@@ -93,7 +93,7 @@ struct SentinelHandoverPlanner {
 
     /// What must hold after the failover; `unverifiedSentinels` are those whose credentials could not be checked.
     private func checks(unverifiedSentinels: [Copies.Sentinel]) -> [Condition] {
-        let allHaveSwitched = state.sentinels(monitoring: master.name).map(examination.endOfFailover)
+        let allHaveSwitched = deployment.sentinels(monitoring: master.name).map(deployment.endOfFailover)
         let allHaveAuthenticated = unverifiedSentinels.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
         return allHaveSwitched + [handoverSteps.demotion(of: master)] + allHaveAuthenticated
     }
@@ -102,7 +102,7 @@ struct SentinelHandoverPlanner {
     private func notes(on handover: RepairStep.Handover, replicas: [ListedReplica], hasUnverifiedSentinels: Bool)
         -> [String]
     {
-        var notes = handover.successors.keys.sorted().flatMap(promotion.caveats)
+        var notes = handover.successors.keys.sorted().flatMap(successors.caveats)
         if let editedFiles = handover.editedFiles {
             let servers = language.names(editedFiles.keys.sorted())
             notes.append(
@@ -111,7 +111,7 @@ struct SentinelHandoverPlanner {
                 )
             )
         }
-        if replicas.contains(where: { promotion.roles.hasUnreadFile($0.name) }) {
+        if replicas.contains(where: { successors.roles.hasUnreadFile($0.name) }) {
             notes.append(
                 language.localized(
                     """
@@ -121,7 +121,7 @@ struct SentinelHandoverPlanner {
                 )
             )
         }
-        if hasUnverifiedSentinels, !examination.sample.commandLine.hasRemoteShell {
+        if hasUnverifiedSentinels, !examination.commandLine.hasRemoteShell {
             notes.append(
                 language.localized(
                     """
@@ -148,8 +148,10 @@ struct SentinelHandoverPlanner {
 
     private var listedReplicas: [ListedReplica] {
         sentinel.members.compactMap { node in
-            let entry = state.entry(for: node, at: sentinel)
-            guard node != master.name, entry != nil || state.isUnannounced(node) else { return nil }
+            let entry = deployment.entry(for: node, at: sentinel)
+            guard node != master.name, entry != nil || deployment.running(node)?.isUnannounced == true else {
+                return nil
+            }
             return ListedReplica(name: node, entry: entry)
         }
     }
@@ -158,8 +160,8 @@ struct SentinelHandoverPlanner {
     ///
     /// The Sentinel's view may be outdated, so a priority of 0 counts only if the replica reports it too.
     private func isCandidate(_ replica: ListedReplica) -> Bool {
-        let isEligibleForSentinel = replica.entry.map { $0.integer("slave-priority") != 0 } ?? false
-        let isEligibleByOwnSetting = state.copies[replica.name].noFailoverSetting == nil
+        let isEligibleForSentinel = replica.entry.map { $0.priority != 0 } ?? false
+        let isEligibleByOwnSetting = deployment.copies[replica.name].noFailoverSetting == nil
         return isEligibleForSentinel || isEligibleByOwnSetting
     }
 
@@ -172,8 +174,8 @@ struct SentinelHandoverPlanner {
         var obstacles: [any Refusal] = []
         for replica in replicas where isCandidate(replica) {
             if drained.contains(replica.name) {
-                obstacles.append(HandoverObstacle.unfitCandidate(.drained(replica.name)))
-            } else if let obstacle = promotion.obstacle(toPromoting: replica.name, over: master) {
+                obstacles.append(HandoverObstacle.unfitCandidate(.promotion(.drained(replica.name))))
+            } else if let obstacle = successors.obstacle(toPromoting: replica.name) {
                 obstacles.append(HandoverObstacle.unfitCandidate(obstacle))
             }
         }
@@ -190,7 +192,7 @@ struct SentinelHandoverPlanner {
     ///
     /// A failover closes the connections of all Sentinels to the servers whose role changes.
     private func authenticationsOfSentinels(at servers: [NodeName]) -> [AuthenticationFact] {
-        let model = state.authentication
+        let model = deployment.authentication
         let links = model.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
         return links.map { model.check($0) }
     }
@@ -198,7 +200,7 @@ struct SentinelHandoverPlanner {
     /// The Sentinels for which it is unknown whether the master would accept their credentials.
     private func sentinelsWithUnknownPassword(in authentications: [AuthenticationFact]) -> [Copies.Sentinel] {
         let unknown = authentications.filter { $0.target == master.name && $0.result == .unknown }
-        return state.sentinels(monitoring: master.name).filter { sentinel in
+        return deployment.sentinels(monitoring: master.name).filter { sentinel in
             unknown.contains { $0.origin == sentinel.node }
         }
     }
@@ -213,13 +215,13 @@ struct SentinelHandoverPlanner {
     }
 
     private func canEditFile(of node: NodeName) -> Bool {
-        examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
+        deployment.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
     }
 
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
     private func obstacle(toRewritingFileOf replica: NodeName) -> ServiceObstacle? {
         // Without --ssh an unread file is expected, and the step only warns about it.
-        if promotion.roles.hasUnreadFile(replica), examination.sample.commandLine.hasRemoteShell {
+        if successors.roles.hasUnreadFile(replica), examination.commandLine.hasRemoteShell {
             return .unreadConfigFile(replica)
         }
         if canEditFile(of: replica) { return nil }
@@ -236,26 +238,18 @@ struct SentinelHandoverPlanner {
     func requireSelection(of replica: NodeName) throws(PlanningError) -> SentinelChoice {
         var priorities: [NodeName: Int] = [:]
         var nodesByListedName: [String: NodeName] = [:]
-        for node in sentinel.members + state.replicas(of: master) where node != master.name {
-            priorities[node] = examination.member(node)?.info?.integer("slave_priority")
-            if let name = state.entry(for: node, at: sentinel)?.text("name") { nodesByListedName[name] = node }
+        for node in sentinel.members + deployment.replicas(of: master.name) where node != master.name {
+            priorities[node] = deployment.running(node)?.priority
+            if let name = deployment.entry(for: node, at: sentinel)?.name { nodesByListedName[name] = node }
         }
         let choice = SentinelChoice(
             replica: replica,
             candidates: priorities.keys.sorted(),
             listedNames: nodesByListedName
         )
-        let rivals = choice.rivals(among: replicaEntries, priorities: priorities)
+        let rivals = choice.rivals(among: deployment.group(of: sentinel)?.replicas ?? [], priorities: priorities)
         if rivals.isEmpty { return choice }
         throw PlanningError(obstacle(toChoosing: replica, rivals: rivals, priorities: priorities))
-    }
-
-    /// The Sentinel's reply to SENTINEL REPLICAS for the group.
-    private var replicaEntries: [SentinelEntry] {
-        guard let groups = examination.member(sentinel.node)?.sentinel?.masters,
-            let group = groups.first(where: { $0.line.text("name") == sentinel.group })
-        else { return [] }
-        return group.replicas
     }
 
     /// Explains why the Sentinel could promote a rival: the priorities allow that, or its view of them is outdated.
@@ -272,7 +266,7 @@ struct SentinelHandoverPlanner {
 
         // The advice is a higher value instead of 0, so that the rivals can still be promoted in an outage. That value
         // also exceeds the master's, so that the old master can be promoted again later.
-        let masterPriority = master.config?["replica-priority"]?.text.flatMap { Int($0) } ?? Self.defaultPriority
+        let masterPriority = master.number(of: "replica-priority") ?? Self.defaultPriority
         let raisedPriority = max(ownPriority, masterPriority).plus(Self.defaultPriority)
         let command = ["CONFIG", "SET", "replica-priority", "\(raisedPriority)"]
         let remedy = Instruction(

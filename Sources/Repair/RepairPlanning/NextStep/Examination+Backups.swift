@@ -1,9 +1,8 @@
 package import ClusterModel
-import Derivations
+import Deployment
 package import Diagnosis
 package import Examination
 import Localization
-import Samples
 
 extension Examination {
     /// Whether some writes are known to exist only in a backup.
@@ -32,7 +31,7 @@ extension Examination {
                 """
             )
         }
-        let command = sample.commandLine.command(
+        let command = commandLine.command(
             "fix",
             arguments: targets.map(ShellWord.quoted),
             trailing: restored.flatMap { ["--restore", ShellWord.quoted($0.location)] } + oldest.options
@@ -42,12 +41,12 @@ extension Examination {
 
     /// Whether a full sync of this replica has begun, or its master has accepted one.
     package func hasAcceptedSync(of replica: NodeName) -> Bool {
-        let copy = copies[replica]
-        return copy.process?.isSyncing == true || member(copy.master)?.hasWaitingReplica == true
+        let copy = deployment.copies[replica]
+        return copy.process?.isSyncing == true || deployment.running(copy.master)?.hasWaitingReplica == true
     }
 
     /// Whether each key has one master that serves it, which a restore requires.
-    var canRestore: Bool { !hasOutage && masters.allSatisfy { $0.nodes?.myself?.openSlots.isEmpty != false } }
+    var canRestore: Bool { !hasOutage && deployment.masters.allSatisfy { $0.view?.myself?.openSlots.isEmpty != false } }
 
     /// The step, preceded by the names of the backups that have to be restored after it.
     func namingBackups(in step: NextStep) -> NextStep {

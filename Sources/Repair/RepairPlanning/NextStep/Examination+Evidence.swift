@@ -1,23 +1,23 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
-import Samples
 
 extension Examination {
     /// The scan that also reads the logs and hosts of a symptom's nodes; nil if the cause is known, or they were read.
     ///
     /// It takes seconds and changes nothing, so it comes before any advice that tries one of several causes.
     func evidenceStep(for findings: [Finding]) -> NextStep? {
-        let commandLine = sample.commandLine
+        let commandLine = commandLine
         guard let rule = findings.first?.rule, findings.allSatisfy(\.isUnexplained),
             commandLine.optionForMoreFiles == "--ssh", hosts.allContainers.isEmpty
         else { return nil }
         let unread = findings.compactMap(\.nodes.first).withoutDuplicates.filter { node in
-            node.endpoint?.isOnlyLocal == false && !hosts.canAccessHost(of: node) && member(node)?.service == nil
+            node.endpoint?.isOnlyLocal == false && !hosts.canAccessHost(of: node)
+                && deployment.running(node)?.service == nil
         }
         guard !unread.isEmpty else { return nil }
         let text = language.localized(

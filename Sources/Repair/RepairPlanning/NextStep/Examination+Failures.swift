@@ -1,7 +1,9 @@
 import ClusterModel
+import Deployment
 package import Diagnosis
 package import Examination
 import Foundation
+import Gate
 import Localization
 import RuleFormat
 
@@ -12,7 +14,7 @@ extension Examination {
     /// The record of a step that has just failed, with the finding of this examination that explains the failure.
     package func failure(of step: RepairStep, reason: String) -> FailedStep {
         let needs = step.needs(in: self)
-        let isNodeDown = step.hostOperation == nil && member(step.node) == nil
+        let isNodeDown = step.hostOperation == nil && deployment.running(step.node) == nil
         let cause = diagnosis.problems.flatMap { $0.findings + $0.consequences }.first { finding in
             guard finding.ownSeverity >= .error, !step.findings.contains(finding.id), !isPastExit(finding) else {
                 return false
@@ -161,7 +163,7 @@ extension RepairStep {
     }
 
     fileprivate func needs(in examination: Examination) -> [Need] {
-        let stopped = impact.backedUpNodes.filter { examination.member($0) == nil }
+        let stopped = impact.backedUpNodes.filter { examination.deployment.running($0) == nil }
         return [
             Need(functions: ["disk"], nodes: stopped),
             Need(functions: requiredLinks + usedResources + ["process", "responses"], nodes: parties),

@@ -1,13 +1,12 @@
 import ClusterModel
-import Derivations
+import Deployment
 package import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 package import Localization
-import Nodes
 import RuleFormat
-import Samples
 
 /// Derives the one recommendation for running nodes from the diagnosis.
 ///
@@ -26,6 +25,7 @@ struct NextStepChooser {
     private let choices: [String: [RepairOption]]
 
     private var examination: Examination { recovery.examination }
+    private var deployment: Deployment { examination.deployment }
     private var language: Language { examination.language }
     private var canRecoverSafely: Bool { safePlan.steps.contains { $0.ordering.isPartOfRecovery } }
 
@@ -201,8 +201,8 @@ struct NextStepChooser {
     /// Access to the hosts, if their AOFs may prove what the keys of two running servers have left open.
     private var comparisonOfAOFs: NextStep? {
         let hosts = examination.hosts
-        guard !examination.sample.commandLine.hasRemoteShell, hosts.allContainers.isEmpty else { return nil }
-        let copies = examination.copies
+        guard !examination.commandLine.hasRemoteShell, hosts.allContainers.isEmpty else { return nil }
+        let copies = deployment.copies
         for copy in copies.all where copy.process?.writesAOF == true && copy.node.endpoint?.isOnlyLocal == false {
             guard let master = copy.master.map({ copies[$0] }), master.process?.writesAOF == true,
                 copies.survival(of: copy, under: master) == .unknown,
@@ -271,7 +271,7 @@ struct NextStepChooser {
         guard examination.lost == nil else { return nil }
         // A member that its peers don't hear either is more likely to be down than at another address.
         let mayHaveMoved = recovery.absent.allSatisfy { $0.signOfLife != nil }
-        var servers = examination.sample.guessedServers.filter { $0.sought != .movedMember || mayHaveMoved }
+        var servers = deployment.scan.guesses.filter { $0.sought != .movedMember || mayHaveMoved }
         let lost = recovery.absent.filter { $0.absence == .addressLost }
         // With more servers than lost members, at least one is unrelated; the report lists all of them.
         if !lost.isEmpty { servers = Array(servers.prefix(lost.count)) }
@@ -289,7 +289,7 @@ struct NextStepChooser {
             language.localized("Check that each address belongs to this deployment, then run:"),
         ]
         let targets = (examination.targets + addresses).map(ShellWord.quoted)
-        let commandLine = examination.sample.commandLine
+        let commandLine = examination.commandLine
         return NextStep(
             language.sentences(sentences),
             command: commandLine.command("scan", arguments: targets + commandLine.scopeOptions)
@@ -297,11 +297,11 @@ struct NextStepChooser {
     }
 
     private var passwords: NextStep? {
-        let locked = examination.lockedNodes
+        let locked = deployment.lockedNodes
         // One option serves all Sentinels, unless some of them have accepted another password.
         let asksForSentinels =
             locked.contains(where: \.isLockedSentinel)
-            && !examination.sample.nodes.contains { $0.isSentinel && $0.authRequired != false }
+            && !deployment.queried.contains { $0.isSentinel && $0.authRequired != false }
         let nodes = locked.filter { $0.isLockedSentinel || !asksForSentinels }.map(\.name)
         guard !nodes.isEmpty else { return nil }
         let request = language.localized(
@@ -311,7 +311,7 @@ struct NextStepChooser {
             """
         )
         let warnings = recovery.unrestored.filter { $0.absence == .stopped }.compactMap(recovery.wipeWarning)
-        if asksForSentinels, let file = examination.sample.commandLine.sentinelPasswordFile {
+        if asksForSentinels, let file = examination.commandLine.sentinelPasswordFile {
             let failure = language.localized("rcdoctor can't authenticate to the Sentinels.")
             let remedy = language.localized("Correct the password in \(file), or name its user with --sentinel-user.")
             return NextStep(language.sentences(warnings + [failure, remedy]))
@@ -346,7 +346,7 @@ struct NextStepChooser {
 
     /// The wait for masters that are rejoining, or for a running sync; nil if neither is under way.
     private var waitForRecovery: NextStep? {
-        if let delay = examination.rejoinDelay {
+        if let delay = deployment.rejoinDelay {
             return NextStep(
                 language.localized(
                     """
@@ -356,7 +356,7 @@ struct NextStepChooser {
                 )
             )
         }
-        let syncing = examination.unsyncedReplicas.filter { $0.info?["master_sync_in_progress"] == "1" }.map(\.name)
+        let syncing = deployment.unsyncedReplicas.filter(\.isSyncing).map(\.name)
         return waitForSync(of: syncing)
     }
 
@@ -435,7 +435,8 @@ extension NextStep {
 extension Examination {
     /// Whether the finding is about the exit of a server that is running again, and explains no current problem.
     func isPastExit(_ finding: Finding) -> Bool {
-        finding.rule.breaks.contains("process") && finding.consequenceIDs.isEmpty && member(finding.nodes.first) != nil
+        finding.rule.breaks.contains("process") && finding.consequenceIDs.isEmpty
+            && deployment.running(finding.nodes.first) != nil
     }
 
     /// A finding that only a person can repair, with its advice.

@@ -1,12 +1,12 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// What the operator has to do for the absent members that the plan does not bring back.
 struct OperatorRequests {
@@ -20,6 +20,7 @@ struct OperatorRequests {
 
     private let recovery: Recovery
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let language: Language
     private let pending: [Member]
     /// The masters of the shards that are still down after the planned steps.
@@ -90,7 +91,7 @@ struct OperatorRequests {
         var step = step
         step.findings += members.flatMap(recovery.findings).map(\.id)
         let shards = down.flatMap { [$0] + recovery.replicas(of: $0) }
-        let needsAll = !down.isEmpty && recovery.isCluster && !examination.hasMajority
+        let needsAll = !down.isEmpty && recovery.isCluster && !deployment.hasMajority
         return Request(step: step, endsOutage: needsAll || members.contains(where: shards.contains))
     }
 
@@ -114,17 +115,17 @@ struct OperatorRequests {
             """
         )
         let text = language.sentences([evidence, instruction])
-        let known = examination.clusterMembers.map(\.name.text).filter { !examination.targets.contains($0) }
+        let known = deployment.clusterMembers.map(\.name.text).filter { !examination.targets.contains($0) }
         let command = RepairPlan().applyCommand(
             for: examination.targets + known + ["NEW_ADDRESSES"],
-            connection: examination.sample.commandLine
+            connection: examination.commandLine
         )
         return request(NextStep(text, command: command), for: silent)
     }
 
     /// Why the silent members probably run at other addresses; nil if nothing suggests that.
     private func evidenceOfMove(of silent: [Member]) -> String? {
-        let running = examination.clusterMembers
+        let running = deployment.clusterMembers
         guard !silent.isEmpty, !running.isEmpty else { return nil }
         let moves = examination.diagnosis.unfilteredFindings.filter { finding in
             finding.rule.symptomOf.contains("address") && finding.usesProcedure(named: MeetNode.name)
@@ -164,7 +165,7 @@ struct OperatorRequests {
 
     private var blockedVotes: [Request] {
         down.compactMap { master in
-            let replica = master.line.flatMap { examination.successor(among: examination.liveReplicas(of: $0.id)) }
+            let replica = master.line.flatMap { deployment.successor(among: deployment.liveReplicas(of: $0.id)) }
             return replica.flatMap { ClusterRecovery(recovery).blockedVoters(of: $0.name, replacing: master) }
                 .map { lastResort(NextStep($0.text(in: language)), for: [master]) }
         }
@@ -182,7 +183,7 @@ struct OperatorRequests {
 
     private func needsSudo(_ member: Member) -> Bool {
         examination.hosts.nodesWithDeniedFiles.contains(member.name)
-            && !examination.sample.commandLine.hostOptions.contains("--sudo")
+            && !examination.commandLine.hostOptions.contains("--sudo")
     }
 
     private func useSudo(for members: [Member]) -> NextStep {
@@ -243,7 +244,7 @@ struct OperatorRequests {
         let targets = (examination.targets + replicas.map(\.text)).withoutDuplicates
         var step = NextStep(
             text,
-            command: RepairPlan().applyCommand(for: targets, connection: examination.sample.commandLine)
+            command: RepairPlan().applyCommand(for: targets, connection: examination.commandLine)
         )
         let members = recovery.members.filter { replicas.contains($0.name) }
         step.alternative = LostNodes.offer(for: members, in: examination)?.command.map {
@@ -268,7 +269,7 @@ struct OperatorRequests {
 
     /// The sentence that names the hosts whose names don't resolve; empty if there are none.
     private func failedLookups(of nodes: [NodeName]) -> String {
-        let unresolved = examination.sample.nodes.filter { $0.state == .unresolvable && nodes.contains($0.name) }
+        let unresolved = deployment.queried.filter { $0.connection == .unresolvable && nodes.contains($0.name) }
         let hosts = unresolved.compactMap(\.name.endpoint?.host).withoutDuplicates
         guard !hosts.isEmpty else { return "" }
         return language.localized(
@@ -407,7 +408,7 @@ struct OperatorRequests {
     /// Without a running master, a reset would make the Sentinels forget all replicas.
     private var sentinelReset: String {
         let sentinels = recovery.copies.sentinels
-        guard sentinels.allSatisfy({ examination.member($0.master) != nil }), let group = sentinels.first?.group else {
+        guard sentinels.allSatisfy({ deployment.running($0.master) != nil }), let group = sentinels.first?.group else {
             return ""
         }
         return language.localized(
@@ -424,7 +425,7 @@ struct OperatorRequests {
             let cause = language.localized(
                 "Node \(member.name) has restarted with a new node ID and is no longer in the cluster."
             )
-            guard let candidate = examination.sample.possibleSuccessors.first?.description else {
+            guard let candidate = deployment.scan.possibleSuccessors.first?.description else {
                 let text = language.localized(
                     """
                     To add the node back, pass its address to rcdoctor fix. If the node is permanently lost, recover \

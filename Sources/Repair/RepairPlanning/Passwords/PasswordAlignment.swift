@@ -1,9 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
-import Samples
+import Gate
 
 /// Chooses the passwords and the nodes with which `fix` finishes a password change.
 ///
@@ -11,35 +11,37 @@ import Samples
 struct PasswordAlignment {
     private let finding: Finding
     private let examination: Examination
-    private let authentication: AuthenticationModel?
+    private var deployment: Deployment { examination.deployment }
+    private let authentication: AuthenticationModel
     private let copies: Copies
-    private let servers: [NodeSample]
+    private let servers: [Server]
     /// The dedicated user as which most servers replicate.
     private let usualUser: String?
     /// By dedicated replication user: a password that is valid on all servers that have the user.
     private let userPasswords: [String: CommandWord]
 
     init(for finding: Finding, in examination: Examination) {
-        let servers = examination.sample.nodes.filter { $0.state == .answered && $0.config != nil && !$0.isSentinel }
+        let deployment = examination.deployment
+        let servers = deployment.queried.filter { $0.isExamined && $0.hasSettings && !$0.isSentinel }
         let users = Set(servers.compactMap(\.replicationUser))
         self.finding = finding
         self.examination = examination
         self.servers = servers
-        authentication = examination.authentication
-        copies = examination.copies
+        authentication = deployment.authentication
+        copies = deployment.copies
         usualUser = users.first { user in servers.count { $0.replicationUser == user } * 2 > servers.count }
         userPasswords = users.reduce(into: [:]) { $0[$1] = examination.replicationPassword(of: $1) }
     }
 
     // MARK: - Choosing the password
 
-    private var slotOwners: [NodeSample] { examination.mastersWithSlots }
+    private var slotOwners: [Server] { deployment.mastersWithSlots }
 
     /// The password that every master requires, or empty text if no server requires one; nil if the masters differ.
     private var agreedPassword: CommandWord? {
-        let masters = slotOwners.isEmpty ? examination.servers.filter { $0.info?.role == .master } : slotOwners
-        let locked = examination.lockedNodes.map(\.endpoint)
-        guard !examination.slotOwners.contains(where: { $0.endpoint.map(locked.contains) == true }) else { return nil }
+        let masters = slotOwners.isEmpty ? deployment.servers.filter { $0.isMaster } : slotOwners
+        let locked = deployment.lockedNodes.map(\.endpoint)
+        guard !deployment.slotOwners.contains(where: { $0.endpoint.map(locked.contains) == true }) else { return nil }
         guard masters.allSatisfy(examination.requiresPassword) else { return areAllOpen ? .text("") : nil }
         let sorted = masters.sorted { $0.name < $1.name }
         // During a rotation the masters accept two passwords, and a replica may have retired one of them.
@@ -54,7 +56,7 @@ struct PasswordAlignment {
         return examination.acceptedPassword(at: sorted)
     }
 
-    private var areAllOpen: Bool { examination.sample.nodes.allSatisfy { $0.isSentinel || $0.isOpen(to: "default") } }
+    private var areAllOpen: Bool { deployment.queried.allSatisfy { $0.isSentinel || $0.isOpen(to: "default") } }
 
     /// The password that all servers should have, and a server that has it; nil if the intent is unknown.
     ///
@@ -105,11 +107,11 @@ struct PasswordAlignment {
     }
 
     /// Gives a replica whose link is down a password that its own master accepts.
-    private func adoptMasterPassword(_ replica: NodeSample) -> [RepairStep] {
+    private func adoptMasterPassword(_ replica: Server) -> [RepairStep] {
         let user = user(of: replica)
-        guard replica.info?["master_link_status"] == "down",
-            let master = examination.member(copies[replica.name].master),
-            authentication?.isRefused(replica.name, by: master.name) == true,
+        guard replica.isLinkDown,
+            let master = deployment.running(copies[replica.name].master),
+            authentication.isRefused(replica.name, by: master.name),
             let word = examination.acceptedPassword(for: user, at: [master])
         else { return [] }
         let steps = send(word, as: user, from: replica)
@@ -117,7 +119,7 @@ struct PasswordAlignment {
     }
 
     /// - Parameter word: the password of the default user; a dedicated user has its own.
-    private func send(_ word: CommandWord, from senders: [NodeSample]) -> [RepairStep] {
+    private func send(_ word: CommandWord, from senders: [Server]) -> [RepairStep] {
         senders.flatMap { server -> [RepairStep] in
             let user = user(of: server)
             guard let own = user == "default" ? word : userPasswords[user] else { return [] }
@@ -125,17 +127,17 @@ struct PasswordAlignment {
         }
     }
 
-    private func send(_ word: CommandWord, as user: String, from server: NodeSample) -> [RepairStep] {
+    private func send(_ word: CommandWord, as user: String, from server: Server) -> [RepairStep] {
         // Without masterauth, a replica would not authenticate as its dedicated user at all.
         guard user == "default" || word != .text("") else { return [] }
         let change = PasswordChange(of: user, to: word, for: finding, in: examination)
         var steps = change.send(from: [server])
-        guard !steps.isEmpty, let id = server.nodes?.myself?.masterID else { return steps }
-        if user != "default", let master = examination.sample.name(of: id) {
+        guard !steps.isEmpty, let id = server.masterID else { return steps }
+        if user != "default", let master = deployment.name(of: id) {
             steps[0].guards.append(change.acceptance(at: master))
         }
-        let isMasterReachable = server.nodes?[id]?.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) == true
-        guard server.info?["master_link_status"] == "down", isMasterReachable else { return steps }
+        let isMasterReachable = server.view?[id]?.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) == true
+        guard server.isLinkDown, isMasterReachable else { return steps }
         return steps.checked(by: [Condition(server.name, kind: .linkUp)])
     }
 
@@ -144,7 +146,7 @@ struct PasswordAlignment {
     }
 
     /// The user as which a server should replicate; a server with the usual user's password lacks only masteruser.
-    private func user(of server: NodeSample) -> String {
+    private func user(of server: Server) -> String {
         if let user = server.replicationUser { return user }
         guard let usualUser, let word = userPasswords[usualUser],
             examination.vault[word] == examination.vault[server.name, "masterauth"]
@@ -153,24 +155,24 @@ struct PasswordAlignment {
     }
 
     /// Whether a peer accepts the server now and would reject this password; a broken link to the master matters more.
-    private func wouldLoseAccess(_ server: NodeSample, sending password: Secret) -> Bool {
-        guard let authentication, user(of: server) == "default" else { return false }
+    private func wouldLoseAccess(_ server: Server, sending password: Secret) -> Bool {
+        guard user(of: server) == "default" else { return false }
         if let master = copies[server.name].master, authentication.isRefused(server.name, by: master) { return false }
-        return peers(of: server).compactMap(examination.member).contains { peer in
+        return peers(of: server).compactMap(deployment.running).contains { peer in
             examination.requiresPassword(peer) && !peer.hasPassword(password, for: "default")
                 && authentication.check(.replication, from: server.name, to: peer.name).result == .accepted
         }
     }
 
-    private func peers(of server: NodeSample) -> [NodeName] {
-        copies.shard(of: server.name).map(\.node).filter { $0 != server.name && examination.member($0) != nil }
+    private func peers(of server: Server) -> [NodeName] {
+        copies.shard(of: server.name).map(\.node).filter { $0 != server.name && deployment.running($0) != nil }
     }
 
     /// Whether the server is not known to authenticate to every other server of its shard.
-    private func mayBeRefused(_ server: NodeSample) -> Bool {
+    private func mayBeRefused(_ server: Server) -> Bool {
         let peers = peers(of: server)
         return peers.isEmpty
-            || peers.contains { authentication?.check(.replication, from: server.name, to: $0).result != .accepted }
+            || peers.contains { authentication.check(.replication, from: server.name, to: $0).result != .accepted }
     }
 }
 
@@ -179,9 +181,9 @@ extension Examination {
     ///
     /// If no server lists the user, this is the most common masterauth of the replicas that are connected as that user.
     func replicationPassword(of user: String) -> CommandWord? {
-        let listing = servers.filter { $0.rules(of: user)?.isOn == true }
+        let listing = deployment.servers.filter { $0.rules(of: user)?.isOn == true }
         guard listing.isEmpty else { return acceptedPassword(for: user, at: listing) }
-        let connected = servers.filter { $0.replicationUser == user && $0.info?["master_link_status"] == "up" }
+        let connected = deployment.servers.filter { $0.replicationUser == user && $0.isLinkUp }
         let holders = Dictionary(grouping: connected.map(\.name).sorted()) { vault[$0, "masterauth"] }.values
         let most = holders.max { ($0.count, $1[0]) < ($1.count, $0[0]) }
         return most.map { .secret(node: $0[0], name: "masterauth", shown: "masterauth") }

@@ -1,10 +1,10 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RuleFormat
-import Samples
 
 /// The steps that move servers, replicas and Sentinels to one password of one user.
 ///
@@ -34,7 +34,7 @@ struct PasswordChange {
     var password: Secret { examination.vault[word] ?? Secret("") }
 
     /// The hashes of the user's passwords on a server, without the new one.
-    func otherHashes(on server: NodeSample) -> Set<Secret> {
+    func otherHashes(on server: Server) -> Set<Secret> {
         server.passwordHashes(of: user).subtracting([ACLRules.hash(of: password)])
     }
 
@@ -46,7 +46,7 @@ struct PasswordChange {
     // MARK: - Stages
 
     /// Adds the password on the servers that require another one; CONFIG SET requirepass would replace that one.
-    func accept(on servers: [NodeSample]) -> [RepairStep] {
+    func accept(on servers: [Server]) -> [RepairStep] {
         servers.filter { $0.hasACL && !$0.isOpen(to: user) && !$0.hasPassword(password, for: user) }.map { server in
             var step = step(
                 on: server.name,
@@ -60,7 +60,7 @@ struct PasswordChange {
     }
 
     /// Sets masteruser and masterauth; masteruser has no effect while masterauth is empty.
-    func send(from servers: [NodeSample]) -> [RepairStep] {
+    func send(from servers: [Server]) -> [RepairStep] {
         let unnamed = servers.filter { (user != "default" || namesDefaultUser) && $0.masterUser != user }
         let naming = unnamed.map { server in
             var step = step(
@@ -100,7 +100,7 @@ struct PasswordChange {
     }
 
     /// Sets the password on the servers that require none.
-    func require(on servers: [NodeSample]) -> [RepairStep] {
+    func require(on servers: [Server]) -> [RepairStep] {
         servers.filter { $0.isOpen(to: user) && !password.isEmpty }.map { server in
             let title = "require the password from all new connections"
             var step = step(on: server.name, title: title, action: .setUser(user, rules: [word.marked(">")]))
@@ -117,11 +117,11 @@ struct PasswordChange {
     }
 
     /// Removes old passwords from the user, and from requirepass.
-    func retire(_ retired: Retired, on servers: [NodeSample]) -> [RepairStep] {
+    func retire(_ retired: Retired, on servers: [Server]) -> [RepairStep] {
         servers.filter { !$0.isOpen(to: user) }.compactMap { retire(retired, on: $0) }
     }
 
-    private func retire(_ retired: Retired, on server: NodeSample) -> RepairStep? {
+    private func retire(_ retired: Retired, on server: Server) -> RepairStep? {
         let others = otherHashes(on: server)
         var removed = others
         var rules = [.text("resetpass"), word.marked(">")]
@@ -160,13 +160,13 @@ struct PasswordChange {
     // MARK: - Saving
 
     /// Saves what the steps change on these servers.
-    func saves(after steps: [RepairStep], on servers: [NodeSample]) -> [RepairStep] {
+    func saves(after steps: [RepairStep], on servers: [Server]) -> [RepairStep] {
         let stepsByNode = Dictionary(grouping: steps, by: \.node)
         return servers.flatMap { save(stepsByNode[$0.name, default: []].flatMap(\.actions), on: $0) }
     }
 
     /// Saves the entries that the actions change: with ACL SAVE for the users of an aclfile, else with CONFIG REWRITE.
-    func save(_ actions: [Action], on server: NodeSample) -> [RepairStep] {
+    func save(_ actions: [Action], on server: Server) -> [RepairStep] {
         let entries = actions.flatMap(\.changedEntries)
         let commands = entries.map { $0.isUser ? server.saveUsersAction : .rewriteConfig }
         return commands.withoutDuplicates.map { command in
@@ -177,7 +177,7 @@ struct PasswordChange {
         }
     }
 
-    private func set(_ setting: String, on server: NodeSample, title: String) -> RepairStep {
+    private func set(_ setting: String, on server: Server, title: String) -> RepairStep {
         let value = word.isFromFile ? word : word.shown(as: setting)
         let previous = server.previousPassword(of: setting)
         var step = step(on: server.name, title: title, action: .set(setting, value))

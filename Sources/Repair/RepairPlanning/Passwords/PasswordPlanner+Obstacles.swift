@@ -1,15 +1,14 @@
 import ClusterModel
 import ConfigFiles
-import Derivations
+import Deployment
 import Examination
 import Facts
+import Gate
 import HostAccess
 import Hosts
 import Localization
-import Nodes
 import Platform
 import RuleFormat
-import Samples
 
 /// The reasons to refuse a password change.
 extension PasswordPlanner {
@@ -26,15 +25,15 @@ extension PasswordPlanner {
         return obstacles
     }
 
-    private func obstacle(on server: NodeSample) -> PasswordObstacle? {
+    private func obstacle(on server: Server) -> PasswordObstacle? {
         let node = server.name
-        guard server.service == nil else {
+        guard server.managedService == nil else {
             return .managedServer(node)
         }
         guard server.hasACL else {
             return .noACL(node)
         }
-        guard server.config != nil, server.hasUser(user) != nil else {
+        guard server.hasSettings, server.hasUser(user) != nil else {
             return .deniedCommands(node)
         }
         guard server.rules(of: user)?.isOn == true else {
@@ -65,7 +64,7 @@ extension PasswordPlanner {
         return [.unknownOldPassword(file: file)]
     }
 
-    private func isInMainFile(_ server: NodeSample) -> Bool {
+    private func isInMainFile(_ server: Server) -> Bool {
         examination.canSave(by: .rewriteConfig, on: server.name)
             && saved(server.name)?.includedFile(setting: "masterauth") == nil
     }
@@ -73,9 +72,9 @@ extension PasswordPlanner {
     /// Why a restart would bring the old password back.
     ///
     /// - Parameter changed: the servers that still have the old password; the others may have restarted without it.
-    func restartObstacles(changing changed: [NodeSample]) -> [PasswordObstacle] {
+    func restartObstacles(changing changed: [Server]) -> [PasswordObstacle] {
         guard !changed.isEmpty else { return includedPasswords }
-        let runs = unsavedMembers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") }
+        let runs = unsavedMembers.filter { request.unsavedRuns.contains($0.runID ?? "") }
         return includedPasswords + restartWarning(for: runs + changed.filter(startsWithOldPassword))
     }
 
@@ -99,20 +98,20 @@ extension PasswordPlanner {
     }
 
     /// The members that must restart with another configuration before the old password is retired.
-    var unsavedMembers: [NodeSample] {
+    var unsavedMembers: [Server] {
         let monitors = sentinels.filter { !examination.canSave(by: .rewriteConfig, on: $0.node) }
-        return monitors.compactMap { examination.member($0.node) }
-            + servers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") || startsWithOldPassword($0) }
+        return monitors.compactMap { examination.deployment.running($0.node) }
+            + servers.filter { request.unsavedRuns.contains($0.runID ?? "") || startsWithOldPassword($0) }
     }
 
-    private func restartWarning(for members: [NodeSample]) -> [PasswordObstacle] {
+    private func restartWarning(for members: [Server]) -> [PasswordObstacle] {
         guard !members.isEmpty else { return [] }
         let names = Set(members.map(\.name)).sorted()
         return [.undoneByRestart(names)]
     }
 
     /// The settings of a server that hold the user's password.
-    private func passwordSettings(of server: NodeSample) -> [String] {
+    private func passwordSettings(of server: Server) -> [String] {
         (user == "default" && server.saveUsersAction == .rewriteConfig ? ["requirepass"] : [])
             + (examination.replicates(server, as: user) ? ["masterauth"] : [])
     }
@@ -129,13 +128,10 @@ extension PasswordPlanner {
     }
 
     /// Whether the server takes the password from its command line, or from a file that it can't save.
-    private func startsWithOldPassword(_ server: NodeSample) -> Bool {
+    private func startsWithOldPassword(_ server: Server) -> Bool {
         let node = server.name
         guard examination.canSave(by: server.saveUsersAction, on: node) else { return true }
-        let changes = withWarningOnFailure("the command counters of \(node) can't be read") {
-            try examination.store.read { try RuntimeChanges(of: node, in: $0) }
-        }
-        let isAsStarted = changes?.mayIncludeSettings == false
+        let isAsStarted = !server.changes.mayIncludeSettings
         return passwordSettings(of: server).contains { name in
             let running = examination.vault[node, name]
             if isAsStarted, running == change.password { return false }
@@ -146,7 +142,7 @@ extension PasswordPlanner {
             guard isAsStarted else { return written.isEmpty && running != change.password }
             // The operator may have put the new password into the file after the server's start.
             return written != change.password || !request.unsavedRuns.isEmpty
-                || !ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node)
+                || examination.deployment.files.mayBeEdited(.config, of: node) != true
         }
     }
 

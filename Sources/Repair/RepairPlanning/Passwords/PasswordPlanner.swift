@@ -1,10 +1,10 @@
 import ClusterModel
 import ConfigFiles
-import Derivations
+import Deployment
 import Examination
+import Gate
 import Hosts
 import Localization
-import Samples
 
 /// Plans `rcdoctor password` from the running and the saved state, so that a repeated run does only what is left.
 ///
@@ -37,10 +37,10 @@ struct PasswordPlanner {
 
     var user: String { request.user }
     var language: Language { examination.language }
-    var servers: [NodeSample] { scope.servers }
+    var servers: [Server] { scope.servers }
 
     /// The servers that replicate as the user, now or after a failover.
-    var senders: [NodeSample] { servers.filter { examination.replicates($0, as: user) } }
+    var senders: [Server] { servers.filter { examination.replicates($0, as: user) } }
 
     /// The hashes of the user's passwords on any server, without the new one.
     var otherHashes: Set<Secret> { Set(servers.flatMap(change.otherHashes)) }
@@ -60,7 +60,7 @@ struct PasswordPlanner {
     func plan() throws(PlanningError) -> RepairPlan {
         try PlanningError.requireNone(of: obstacles)
         var recorded = request
-        recorded.unsavedRuns = unsavedMembers.compactMap { $0.info?["run_id"] }
+        recorded.unsavedRuns = unsavedMembers.compactMap { $0.runID }
         var plan = RepairPlan(maintenance: .password(recorded))
         for (number, stage) in (request.retires ? try retirement() : rotation).enumerated() {
             for var step in stage {
@@ -141,12 +141,12 @@ struct PasswordPlanner {
         saved(sentinel.node)?.sentinelCredentials(for: sentinel.group)?.password
     }
 
-    func hasSavedMasterauth(_ server: NodeSample) -> Bool {
+    func hasSavedMasterauth(_ server: Server) -> Bool {
         guard let saved = saved(server.name) else { return false }
         return saved.password("masterauth") == change.password && saved.masterUser == server.masterUser
     }
 
-    private func hasSavedUser(_ server: NodeSample) -> Bool {
+    private func hasSavedUser(_ server: Server) -> Bool {
         guard let saved = saved(server.name) else { return false }
         return saved.passwordHashes(of: user) == server.passwordHashes(of: user)
             && (user != "default" || saved.password("requirepass") == examination.vault[server.name, "requirepass"])
@@ -155,18 +155,18 @@ struct PasswordPlanner {
     // MARK: - Steps
 
     /// Saves the user; the check fails if the server has restarted since it got the password.
-    private func savePasswords(on server: NodeSample) -> [RepairStep] {
+    private func savePasswords(on server: Server) -> [RepairStep] {
         let action: Action =
             user == "default" ? .set("requirepass", change.word) : .setUser(user, rules: [change.word.marked(">")])
         return change.save([action], on: server).checked(by: [change.acceptance(at: server.name)])
     }
 
-    private func saveMasterauth(on server: NodeSample) -> [RepairStep] {
+    private func saveMasterauth(on server: Server) -> [RepairStep] {
         change.save([.set("masteruser", .text(user)), .set("masterauth", change.word)], on: server)
             .checked(by: [sendsNewPassword(server)])
     }
 
-    private func sendsNewPassword(_ server: NodeSample) -> Condition {
+    private func sendsNewPassword(_ server: Server) -> Condition {
         Condition(server.name, kind: .config(name: "masterauth", oneOf: [change.word]))
     }
 
@@ -194,10 +194,10 @@ extension [RepairStep] {
 
 extension Examination {
     /// Whether a server authenticates to its master as this user, now or after a failover.
-    func replicates(_ server: NodeSample, as user: String) -> Bool {
+    func replicates(_ server: Server, as user: String) -> Bool {
         let replicationUser = server.masterUser ?? "default"
         guard replicationUser == user else { return false }
-        let certificateField = server.config?["tls-auth-clients-user"]?.text ?? "off"
+        let certificateField = server["tls-auth-clients-user"] ?? "off"
         // A replica that authenticates by its certificate must not begin to send a password.
         let usesCertificate =
             server.ports.usesTLS[.replication] == true

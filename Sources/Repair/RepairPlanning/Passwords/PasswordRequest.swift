@@ -1,7 +1,8 @@
 package import ClusterModel
+import Deployment
 package import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// What `rcdoctor password` was asked to do; the passwords themselves are only in the vault.
 package struct PasswordRequest: Sendable, Hashable, Codable {
@@ -71,13 +72,13 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
     private func hasSamePassword(asIn steps: [RepairStep], in examination: Examination) -> Bool {
         let password = examination.vault[newWord] ?? Secret("")
         let additions = steps.filter { $0.action == .setUser(user, rules: [newWord.marked(">")]) && $0.risk == .safe }
-        let users = additions.compactMap { examination.member($0.node)?.rules(of: user) }
+        let users = additions.compactMap { examination.deployment.running($0.node)?.rules(of: user) }
         // A server that restarted before it saved the password has fewer passwords, and lists an older one last.
         if let most = users.map(\.passwordCount).max() {
             return users.contains { $0.passwordCount == most && $0.newestHash == ACLRules.hash(of: password) }
         }
         let matches = steps.compactMap { step -> Bool? in
-            guard let server = examination.member(step.node) else { return nil }
+            guard let server = examination.deployment.running(step.node) else { return nil }
             return switch step.action {
             case .set(let name, newWord): examination.vault[step.node, name] == password
             case .setUser: server.hasPassword(password, for: user)

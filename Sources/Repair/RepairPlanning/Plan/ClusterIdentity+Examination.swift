@@ -1,15 +1,14 @@
 package import ClusterModel
-import Derivations
+package import Deployment
 package import Examination
-package import Samples
 
 extension ClusterIdentity {
     package init(_ examination: Examination) {
-        self.init(targets: examination.targets, members: Set(examination.sample.nodes.flatMap(Self.ids)).sorted())
+        self.init(targets: examination.targets, members: Set(examination.deployment.queried.flatMap(Self.ids)).sorted())
     }
 
-    private static func ids(of node: NodeSample) -> [String] {
-        let replicationIDs = node.nodes == nil ? [node.info?["master_replid"], node.info?["master_replid2"]] : []
+    private static func ids(of node: Server) -> [String] {
+        let replicationIDs = node.view == nil ? [node.replicationID, node.previousReplicationID] : []
         return ([node.id?.text] + replicationIDs).compactMap(\.self).filter { $0.contains { $0 != "0" } }
     }
 
@@ -23,16 +22,16 @@ extension ClusterIdentity {
     /// Empty if no members were recorded. The other nodes are ignored, because a scan may have added them from a journal.
     ///
     /// - Parameter addresses: the servers at these addresses count as members, whatever their IDs.
-    package func foreignTargets(in examination: Examination, besides addresses: Set<NodeName> = []) -> [NodeSample] {
+    package func foreignTargets(in examination: Examination, besides addresses: Set<NodeName> = []) -> [Server] {
         guard !members.isEmpty || !addresses.isEmpty else { return [] }
         let recorded = Set(members)
-        let nodes = examination.sample.nodes
-        let copies = examination.copies
+        let nodes = examination.deployment.queried
+        let copies = examination.deployment.copies
         let recognized = Set(nodes.filter { !recorded.isDisjoint(with: Self.ids(of: $0)) }.map(\.name))
             .union(addresses.map(copies.node(at:)))
         return nodes.filter { node in
             guard node.isSeed, node.id != nil, !recognized.contains(node.name) else { return false }
-            if let view = node.nodes { return recorded.isDisjoint(with: view.nodes.map(\.id.text)) }
+            if let view = node.view { return recorded.isDisjoint(with: view.nodes.map(\.id.text)) }
             let monitoredGroups = copies.sentinels.map { [$0.node] + $0.members }.filter { $0.contains(node.name) }
             return recognized.isDisjoint(with: monitoredGroups.joined() + copies.shard(of: node.name).map(\.node))
         }

@@ -1,8 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
-import Nodes
 import RuleFormat
 import Rules
 
@@ -102,7 +103,7 @@ struct FindingPlanner {
 
         var proposal = review.reviewed(fixes, for: finding)
         // `--only` can't act on a managed service, so use the default option; its steps become advice later.
-        let isManaged = finding.nodes.contains { examination.member($0)?.service != nil }
+        let isManaged = finding.nodes.contains { examination.deployment.running($0)?.service != nil }
         if isManaged, let defaultOption = proposal.options.first(where: \.isDefault) {
             proposal.steps = defaultOption.steps
             proposal.options = []

@@ -1,5 +1,6 @@
 import ClusterModel
-import Derivations
+import Deployment
+import Gate
 import Localization
 
 /// The steps that put migrated keys on the disk of their new master.
@@ -8,9 +9,9 @@ import Localization
 /// once. With only an RDB file, a crash before its next save point would lose keys that have been saved for years.
 extension RepairPlan {
     /// Adds a save for each master that gets keys and needs one.
-    mutating func addSaves(in state: ClusterState) {
-        let receivers = steps.compactMap(\.move).filter { state.needsSave(after: $0) }.map(\.target.node)
-        add(saves: receivers.map { .saveKeys(on: $0, origin: .request(.save), in: state.language) })
+    mutating func addSaves(in deployment: Deployment, language: Language) {
+        let receivers = steps.compactMap(\.move).filter { deployment.needsSave(after: $0) }.map(\.target.node)
+        add(saves: receivers.map { .saveKeys(on: $0, origin: .request(.save), in: language) })
     }
 
     /// Inserts saves after the last migration; they run one after the other, so no two servers fork at once.
@@ -38,12 +39,12 @@ extension RepairStep {
     }
 }
 
-extension ClusterState {
+extension Deployment {
     /// Whether only a save puts the keys of a migration on disk; without CONFIG, either server's past saves count.
     fileprivate func needsSave(after move: SlotMove) -> Bool {
-        guard let receiver = nodes[move.target.node], !receiver.writesAOF else { return false }
+        guard let receiver = self[move.target.node], !receiver.writesAOF else { return false }
         if receiver.hasSettings { return receiver.savesRDB }
         return copies[move.target.node].hasOwnRDB || copies[move.source.node].hasOwnRDB
-            || nodes[move.source.node]?.savesRDB == true
+            || self[move.source.node]?.savesRDB == true
     }
 }

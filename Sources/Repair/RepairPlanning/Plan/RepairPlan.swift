@@ -1,8 +1,8 @@
 package import ClusterModel
 package import Diagnosis
 package import Examination
+import Gate
 package import RuleFormat
-package import Samples
 
 /// Everything that can be done about a diagnosis, in order, and what is left for a person.
 package struct RepairPlan: Sendable, Hashable, Codable {

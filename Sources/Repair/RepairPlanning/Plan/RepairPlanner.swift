@@ -1,10 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 package import Examination
+import Gate
 import Localization
-import Nodes
 import RuleFormat
-import Samples
 
 /// Turns the findings of an examination into a plan.
 ///
@@ -145,7 +145,7 @@ package struct RepairPlanner {
 
     /// Describes the changes to managed servers as advice, because only their service can configure and restart them.
     private mutating func replaceManagedStepsWithAdvice() {
-        let managed = Set(examination.sample.nodes.filter { $0.service != nil }.map(\.name))
+        let managed = Set(examination.deployment.queried.filter { $0.managedService != nil }.map(\.name))
         for step in plan.steps where managed.contains(step.node) {
             // A rewrite changes no setting, so it is removed without advice.
             if step.action.rewritesFile { continue }

@@ -1,4 +1,6 @@
 package import ClusterModel
+package import Deployment
+package import Gate
 
 extension RepairStep {
     /// How rcdoctor confirms that a step has worked.
@@ -93,4 +95,9 @@ extension RepairStep {
             case catchUpTimeout = "catchUpMilliseconds"
         }
     }
+}
+
+extension RepairStep {
+    /// The edit that it makes to a file.
+    package var edit: FileStep? { if case .edit(let edit, _)? = hostOperation { edit } else { nil } }
 }

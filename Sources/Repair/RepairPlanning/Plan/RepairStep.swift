@@ -1,7 +1,8 @@
 package import ClusterModel
+import Deployment
 import Diagnosis
+package import Gate
 package import RuleFormat
-import Samples
 
 /// One command on one node, or one slot migration, with its guards, checks and undo.
 package struct RepairStep: Sendable, Hashable {
@@ -152,15 +153,15 @@ extension RepairStep {
     }
 
     /// A step that changes a setting, guarded by the value that it had in the scan.
-    init(_ finding: Finding, on node: NodeSample, title: String, set name: String, to value: String) {
+    init(_ finding: Finding, on node: Server, title: String, set name: String, to value: String) {
         self.init(finding, on: node.name, title: title, action: .set(name, .text(value)))
-        guard let old = node.config?[name]?.text else { return }
+        guard let old = node[name] else { return }
         undo = Undo(.set(name, .text(old)))
         guards = [Condition(node.name, kind: .config(name: name, oneOf: [.text(old)]))]
     }
 
     /// Persists a node's changed settings; undone last, once they are restored.
-    static func persist(for finding: Finding, on node: NodeSample, by action: Action = .rewriteConfig) -> RepairStep {
+    static func persist(for finding: Finding, on node: Server, by action: Action = .rewriteConfig) -> RepairStep {
         var step = RepairStep(finding, on: node.name, title: "persist the change", action: action)
         step.undo = Undo(action, runsLast: true)
         return step

@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Facts
+import Gate
 import RuleFormat
 import Rules
 

@@ -1,11 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import HostAccess
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// Where a server in a container reads its settings at startup; a change persists only if it is made there.
 struct SettingOrigin {
@@ -19,17 +20,17 @@ struct SettingOrigin {
     /// Nil for a node whose container is not known.
     init?(of node: NodeName, examination: Examination) {
         guard let container = examination.hosts.containers[node] else { return nil }
-        self.init(of: container, server: examination.member(node), language: examination.language)
+        self.init(of: container, server: examination.deployment.running(node), language: examination.language)
     }
 
     /// - Parameter server: the replies of the container's server; nil if the server did not respond.
-    init(of container: ServerContainer, server: NodeSample?, language: Language) {
+    init(of container: ServerContainer, server: Server?, language: Language) {
         func path(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
-        let directory = path(server?.config?["dir"]?.text)
+        let directory = path(server?["dir"])
         self.container = container
         self.language = language
-        file = path(server?.info?["config_file"] ?? container.start.configFile)
-        usersFile = path(server?.config?["aclfile"]?.text).map { $0.hasPrefix("/") ? $0 : "\(directory ?? "")/\($0)" }
+        file = path(server?.configFile ?? container.start.configFile)
+        usersFile = path(server?["aclfile"]).map { $0.hasPrefix("/") ? $0 : "\(directory ?? "")/\($0)" }
         dataDirectory = directory
     }
 

@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 
 /// Merges the steps with which several findings run the same command on the same node.
 ///

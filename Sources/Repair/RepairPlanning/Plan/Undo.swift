@@ -1,4 +1,5 @@
 package import ClusterModel
+package import Gate
 
 /// How a step is reverted.
 package struct Undo: Sendable, Hashable {

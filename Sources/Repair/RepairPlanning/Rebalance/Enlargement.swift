@@ -1,24 +1,26 @@
 import ClusterModel
+import Deployment
 import Examination
+import Gate
 import Localization
-import Nodes
 import RuleFormat
-import Samples
 
 /// Gives the nodes of `--add` their roles, and plans how they join.
 struct Enlargement {
     /// The added nodes that are to become replicas, with their masters.
-    private(set) var pairs: [(replica: NodeSample, master: NodeSample)] = []
+    private(set) var pairs: [(replica: Server, master: Server)] = []
 
     private let members: RebalanceMembers
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
 
     /// - Parameter wanted: the number of replicas for each master; nil for the number that most masters have.
     init(_ members: RebalanceMembers, replicas wanted: Int?, in examination: Examination) {
+        let deployment = examination.deployment
         self.members = members
         self.examination = examination
         let present = members.owners.filter { !members.isAdded($0) }
-        func oldReplicas(of master: NodeSample) -> Int {
+        func oldReplicas(of master: Server) -> Int {
             members.replicas(of: master).count { !members.isAdded($0) }
         }
         let counts = present.map(oldReplicas).sorted()
@@ -32,19 +34,19 @@ struct Enlargement {
         }
         var masters = members.staying.filter { node in node.isClusterMaster && !free.contains { $0.name == node.name } }
         while masters.count(where: members.isAdded) < forNewShards / (perMaster + 1), !free.isEmpty {
-            func load(_ node: NodeSample) -> (Int, NodeName) {
-                (masters.count { examination.host(of: $0) == examination.host(of: node) }, node.name)
+            func load(_ node: Server) -> (Int, NodeName) {
+                (masters.count { deployment.host(of: $0) == deployment.host(of: node) }, node.name)
             }
             free.sort { load($0) < load($1) }
             masters.append(free.removeFirst())
         }
         // A new master comes first, because it gets slots only once its replicas have synced.
-        pairs = ClusterLayout.assign(free, to: masters, host: examination.host) { master in
+        pairs = ClusterLayout.assign(free, to: masters, host: deployment.host) { master in
             2 * members.stayingReplicas(of: master).count - (members.isAdded(master) ? 1 : 0)
         }
     }
 
-    func becomesReplica(_ node: NodeSample) -> Bool { pairs.contains { $0.replica.name == node.name } }
+    func becomesReplica(_ node: Server) -> Bool { pairs.contains { $0.replica.name == node.name } }
 
     /// The added nodes that have keys, although they have neither slots nor a master yet.
     var obstacles: [any Refusal] {
@@ -60,7 +62,7 @@ struct Enlargement {
         var meeting: [RepairStep] = []
         let ids = members.staying.compactMap(\.id) + members.owners.compactMap(\.id)
         for node in members.added where !knowsAll(node, ids: ids) {
-            guard let meet = examination.introduction(of: node, to: introducer) else {
+            guard let meet = deployment.introduction(of: node, to: introducer) else {
                 throw PlanningError(RebalanceObstacle.noAddress(node.name, peer: introducer.name))
             }
             meeting.append(
@@ -73,12 +75,12 @@ struct Enlargement {
                 + members.added.map { Condition($0.name, kind: .stateOK) }
         )
 
-        let hasSeveralHosts = Set(members.staying.map(examination.host)).count > 1
+        let hasSeveralHosts = Set(members.staying.map(deployment.host)).count > 1
         let replicating = pairs.compactMap { replica, master -> RepairStep? in
             guard var step = builder.replicate(master, on: replica) else { return nil }
             step.guards = [Condition(replica.name, kind: .noKeys)]
             step.parameters.addsMember = true
-            if hasSeveralHosts, examination.host(of: replica) == examination.host(of: master) {
+            if hasSeveralHosts, deployment.host(of: replica) == deployment.host(of: master) {
                 step.impact.add(warning: language.localized("the replica is on the same host as its master"))
             }
             return step
@@ -89,10 +91,10 @@ struct Enlargement {
     }
 
     /// Whether a node and the other members list each other.
-    private func knowsAll(_ node: NodeSample, ids: [NodeID]) -> Bool {
-        ids.allSatisfy { node.nodes?[$0] != nil }
+    private func knowsAll(_ node: Server, ids: [NodeID]) -> Bool {
+        ids.allSatisfy { node.view?[$0] != nil }
             && members.staying.allSatisfy { other in
-                node.id.map { other.nodes?[$0] != nil } == true
+                node.id.map { other.view?[$0] != nil } == true
             }
     }
 }

@@ -1,19 +1,19 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
-import Samples
+import Gate
 
 /// The files from which a restart could bring old keys back to a node that joins or leaves a cluster.
 ///
 /// CLUSTER RESET empties only the memory of a replica, and FLUSHALL leaves the RDB file unless there are save points.
 /// A file that the server has neither loaded nor written is not counted: it may be the last one with some keys.
 struct OldDataFiles {
-    private let node: NodeSample
+    private let node: Server
     private let dataset: DataCopy
 
-    init(of node: NodeSample, in examination: Examination) {
+    init(of node: Server, in examination: Examination) {
         self.node = node
-        dataset = examination.copies[node.name]
+        dataset = examination.deployment.copies[node.name]
     }
 
     /// The files that the node must write again before it gets keys.
@@ -26,14 +26,14 @@ struct OldDataFiles {
 
     /// The node's own files that may have keys.
     var removable: [DataFile] {
-        let mayAOFHaveKeys = writesAOF && node.info?.integer("aof_current_size") ?? .max > DataFiles.emptyBytes
+        let mayAOFHaveKeys = writesAOF && node.aofSize ?? .max > DataFiles.emptyBytes
         return (mayAOFHaveKeys ? [.aof] : []) + (mayOwnRDBHaveKeys ? [.rdb] : [])
     }
 
     /// Whether a client has made this process write the file, and nothing shows that keys were removed later.
     func hasWrittenOnRequest(_ file: DataFile) -> Bool {
-        let isOutdated = file == .rdb && node.info?.isPositive("rdb_changes_since_last_save") == true
-        return !isOutdated && node.details?.calls(of: [file.command.lowercased()]) ?? 0 > 0
+        let isOutdated = file == .rdb && node.hasUnsavedWrites
+        return !isOutdated && node.calls(of: [file.command.lowercased()]) > 0
     }
 
     private var writesAOF: Bool { dataset.process?.writesAOF == true }
@@ -41,19 +41,19 @@ struct OldDataFiles {
     private var mayOwnRDBHaveKeys: Bool {
         guard let process = dataset.process, dataset.unloadedFile != .rdb else { return false }
         // A node with keys may reach a save point before it has left.
-        if node.config?["save"]?.text?.isEmpty == false, !dataset.isEmpty, !writesAOF { return true }
+        if node["save"]?.isEmpty == false, !dataset.isEmpty, !writesAOF { return true }
         let wasDirectoryRead = !dataset.files.facts.isEmpty
         if wasDirectoryRead, !dataset.files.rdbHasKeys { return false }
         let mayHaveLoadedFile = !writesAOF && (wasDirectoryRead || process.loaded == .unknown && hasBeenFlushed)
         return dataset.hasOwnRDB || hasFileFromSync || mayHaveLoadedFile
     }
 
-    private var hasBeenFlushed: Bool { node.details?.calls(of: ["flushall", "flushdb"]) ?? 0 > 0 }
+    private var hasBeenFlushed: Bool { node.calls(of: ["flushall", "flushdb"]) > 0 }
 
     private var hasFileFromSync: Bool {
         guard dataset.process?.hasSynced == true || dataset.wasPromoted else { return false }
         // With on-empty-db, only the first sync is certain to be diskless.
-        let isDiskless = ["swapdb", "flushdb", "flush-before-load"].contains(node.config?["repl-diskless-load"]?.text)
+        let isDiskless = ["swapdb", "flushdb", "flush-before-load"].contains(node["repl-diskless-load"])
         return !isDiskless
     }
 }

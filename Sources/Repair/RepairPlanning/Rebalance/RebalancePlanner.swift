@@ -1,21 +1,21 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RuleFormat
-import Samples
 
 /// Plans what is left of a ``RebalanceRequest``: nodes join, slots move, and nodes leave, in that order.
 struct RebalancePlanner {
     private let request: RebalanceRequest
     private let goal: RepairGoal
     private let examination: Examination
-    private let memory: HostMemory
+    private var deployment: Deployment { examination.deployment }
     private let members: RebalanceMembers
     private let enlargement: Enlargement
     /// The masters that share the slots in the end.
-    private let heirs: [NodeSample]
+    private let heirs: [Server]
     private let builder: RebalanceSteps
     private let sizes: SlotSizes
 
@@ -31,11 +31,6 @@ struct RebalancePlanner {
         self.request = request
         self.goal = goal
         self.examination = examination
-        do {
-            memory = try HostMemory(examination)
-        } catch {
-            throw PlanningError(RequestObstacle.unreadableScan(error))
-        }
         members = try RebalanceMembers(request, in: examination)
         enlargement = Enlargement(members, replicas: request.replicas, in: examination)
         heirs = members.staying.filter { [enlargement] in $0.isClusterMaster && !enlargement.becomesReplica($0) }
@@ -68,7 +63,7 @@ struct RebalancePlanner {
             moves[0].impact.add(warning: warning)
         }
         let libraries = transfers.flatMap(builder.libraries)
-        func heir(of master: NodeSample) -> NodeSample? {
+        func heir(of master: Server) -> Server? {
             transfers.last { $0.source.name == master.name }?.target
                 ?? heirs.min { members.stayingReplicas(of: $0).count < members.stayingReplicas(of: $1).count }
         }
@@ -85,7 +80,7 @@ struct RebalancePlanner {
     /// Rewrites the files of the nodes that are about to get their first keys.
     private func clearedFiles(before transfers: [SlotTransfer]) -> [RepairStep] {
         let newcomers = (transfers.map(\.target) + enlargement.pairs.map(\.replica)).filter {
-            $0.servedSlots.isEmpty && $0.info?.databases.isEmpty == true
+            $0.servedSlots.isEmpty && $0.isEmpty
         }
         return newcomers.grouped(by: \.name).compactMap(\.first).flatMap { node in
             OldDataFiles(of: node, in: examination).harmful.map { builder.clear($0, on: node) }
@@ -108,20 +103,14 @@ struct RebalancePlanner {
     /// The replicas that still lack the keys of an earlier run; before further keys move, the executor waits for them.
     private func laggingReplicas(besides transfers: [SlotTransfer]) -> [any Refusal] {
         let receivers = goal.unconfirmedReceivers.filter { name in !transfers.contains { $0.target.name == name } }
-        guard !receivers.isEmpty else { return [] }
-        do {
-            let state = try ServiceState(examination)
-            return receivers.compactMap(examination.member).flatMap(state.onlineReplicas).compactMap(state.syncObstacle)
-        } catch {
-            return [RequestObstacle.unreadableScan(error)]
-        }
+        return receivers.flatMap(deployment.onlineReplicas).compactMap(deployment.syncObstacle)
     }
 
     /// Sorts the transfers of a source so that the last one goes to a master with few replicas, on other hosts.
     private func need(of transfer: SlotTransfer) -> (Int, Int) {
         let orphans = members.isLeaving(transfer.source) ? members.stayingReplicas(of: transfer.source) : []
         guard !orphans.isEmpty else { return (.max, 0) }
-        let neighbours = orphans.count { examination.host(of: $0) == examination.host(of: transfer.target) }
+        let neighbours = orphans.count { deployment.host(of: $0) == deployment.host(of: transfer.target) }
         return (members.stayingReplicas(of: transfer.target).count, neighbours)
     }
 
@@ -134,10 +123,10 @@ struct RebalancePlanner {
         guard goal.hasBegun else { return nil }
         var transfers: [SlotTransfer] = []
         for (id, slots) in goal.slotDestinations {
-            let successor = examination.master(of: id)?.name
+            let successor = deployment.master(of: id)?.name
             guard let target = heirs.first(where: { $0.name == successor }) else { return nil }
             for source in members.all where source.isClusterMaster && source.name != target.name {
-                let migrating = source.nodes?.myself?.openSlots.filter { $0.direction == .migrating }.map(\.slot) ?? []
+                let migrating = source.view?.myself?.openSlots.filter { $0.direction == .migrating }.map(\.slot) ?? []
                 let left = source.servedSlots.union(SlotSet(slots: migrating)).intersection(slots)
                 if !left.isEmpty { transfers.append(SlotTransfer(source: source, target: target, slots: left)) }
             }
@@ -180,26 +169,7 @@ struct RebalancePlanner {
             return [RebalanceObstacle.silentMembers(silent.map { $0.endpoint?.description ?? $0.id.short })]
         }
         guard !heirs.isEmpty else { return [RebalanceObstacle.noMasterLeft] }
-        let dangers = examination.diagnosis.blockers.filter { $0.blocks(.maintenance) || $0.blocks(.repairs) }
-        guard dangers.isEmpty else { return dangers.map(\.obstacle) }
-
-        let pending = resumed.reduce(SlotSet()) { $0.union($1.slots) }
-        var claimed = SlotSet()
-        for master in members.owners {
-            let disputed = claimed.intersection(master.servedSlots).subtracting(pending)
-            guard disputed.isEmpty else { return [RebalanceObstacle.disputedSlots(disputed)] }
-            claimed.formUnion(master.servedSlots)
-        }
-        guard claimed == .all else { return [ServiceObstacle.uncoveredSlots(count: HashSlot.count - claimed.count)] }
-        if let node = members.owners.first(where: { $0.clusterInfo?.state != "ok" }) {
-            return [ServiceObstacle.clusterDown(node.name)]
-        }
-        let busy = pending.isEmpty ? (try? examination.migratingNodes()) ?? [] : []
-        let migrating = members.all.filter(\.isClusterMaster).first { master in
-            busy.contains(master.name)
-                || master.nodes?.myself?.openSlots.contains { !pending.contains($0.slot) } == true
-        }
-        return migrating.map { [RebalanceObstacle.otherMigration($0.name)] } ?? []
+        return Gate(examination).obstacles(toPlannedWorkResuming: resumed.reduce(SlotSet()) { $0.union($1.slots) })
     }
 
     private func isRemoved(_ line: ClusterNode) -> Bool {
@@ -208,24 +178,23 @@ struct RebalancePlanner {
 
     /// Why a target can't take its slots: it has keys in them already, or lacks the memory at some point of the plan.
     private func obstacles(to transfers: [SlotTransfer]) -> [any Refusal] {
-        let servers = ClusterState(examination).nodes
-        return heirs.compactMap { target -> (any Refusal)? in
+        heirs.compactMap { target -> (any Refusal)? in
             var (growth, peak) = (0, 0)
             for transfer in transfers {
                 if transfer.source.name == target.name { growth -= sizes.bytes(in: transfer.slots) }
                 guard transfer.target.name == target.name else { continue }
-                let isImporting = target.nodes?.myself?.openSlots.isEmpty == false
-                if !isImporting, servers[target.name]?.hasStrayKeys(in: transfer.slots) == true {
+                let isImporting = target.view?.myself?.openSlots.isEmpty == false
+                if !isImporting, target.hasStrayKeys(in: transfer.slots) {
                     return RebalanceObstacle.strayKeys(target.name)
                 }
                 growth = growth.plus(sizes.bytes(in: transfer.slots))
                 peak = max(peak, growth)
             }
-            if let shortage = servers[target.name]?.memoryShortage(for: peak, name: target.name) { return shortage }
+            if let shortage = target.memoryShortage(for: peak) { return shortage }
             let replicas =
                 members.stayingReplicas(of: target) + enlargement.pairs.filter { $1.name == target.name }.map(\.replica)
             return ([target] + replicas).lazy.compactMap { node in
-                memory.headroom(of: node).flatMap {
+                deployment.headroom(of: node).flatMap {
                     $0 < peak ? RebalanceObstacle.hostTooSmall(node.name, needed: peak, free: $0) : nil
                 }
             }.first
@@ -236,26 +205,5 @@ struct RebalancePlanner {
 extension RepairStep {
     fileprivate var libraryName: String {
         if case .loadLibrary(.libraryCode(_, let name)) = action { name } else { "" }
-    }
-}
-
-extension NodeSample {
-    private var keysFromMigrate: Int { details?.calls(of: ["restore-asking"]) ?? 0 }
-
-    /// Whether a server that relies on its RDB file has received keys, by MIGRATE or by an atomic migration.
-    fileprivate var hasImportedIntoRDB: Bool {
-        guard let server = ServerState(self), server.savesRDB, !server.writesAOF else { return false }
-        return keysFromMigrate > 0 || server.info.isPositive("total_net_cluster_slot_import_bytes")
-    }
-
-    /// Whether such a server has imported keys, and has forked to save only for its replicas.
-    fileprivate var hasNeverSavedItsImports: Bool {
-        guard let server = ServerState(self), hasImportedIntoRDB, details?.calls(of: ["bgsave"]) == 0 else {
-            return false
-        }
-        let info = server.info
-        let saves = info.integer("rdb_saves") ?? (info["rdb_last_bgsave_time_sec"] == "-1" ? 0 : .max)
-        let diskSyncs = server.value(of: "repl-diskless-sync") == "yes" ? 0 : info.integer("sync_full") ?? 0
-        return saves <= diskSyncs && info.integer("rdb_changes_since_last_save") ?? 0 >= keysFromMigrate
     }
 }

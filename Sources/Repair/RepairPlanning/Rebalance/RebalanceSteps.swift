@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Examination
+import Gate
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Makes the steps of a rebalance, for a request or for a finding.
 struct RebalanceSteps {
@@ -15,11 +16,11 @@ struct RebalanceSteps {
     let members: RebalanceMembers
     let examination: Examination
 
-    func step(_ action: Action, on node: NodeSample, title: String) -> RepairStep {
+    func step(_ action: Action, on node: Server, title: String) -> RepairStep {
         RepairStep(origin: origin, findings: [finding], title: title, node: node.name, action: action, risk: .safe)
     }
 
-    func replicate(_ master: NodeSample, on replica: NodeSample) -> RepairStep? {
+    func replicate(_ master: Server, on replica: Server) -> RepairStep? {
         guard let masterID = master.id, let replicaID = replica.id else { return nil }
         let title = examination.language.localized("make the node a replica of \(master.name)")
         var step = step(.replicate(masterID), on: replica, title: title)
@@ -29,7 +30,7 @@ struct RebalanceSteps {
         return step
     }
 
-    func clear(_ file: DataFile, on node: NodeSample) -> RepairStep {
+    func clear(_ file: DataFile, on node: Server) -> RepairStep {
         let title = examination.language.localized(
             "run \(file.command) on the empty node, so that a restart brings no old keys back"
         )
@@ -40,17 +41,18 @@ struct RebalanceSteps {
 
     /// Copies the function libraries of the source that the target lacks.
     func libraries(for transfer: SlotTransfer) -> [RepairStep] {
-        let present = transfer.target.details?.libraries.map(\.name) ?? []
+        let present = transfer.target.libraryNames
         let title = examination.language.localized("copy the library from \(transfer.source.name)")
-        return (transfer.source.details?.libraries.map(\.name) ?? []).filter { !present.contains($0) }.map {
+        return transfer.source.libraryNames.filter { !present.contains($0) }.map {
             step(.loadLibrary(.libraryCode(node: transfer.source.name, library: $0)), on: transfer.target, title: title)
         }
     }
 
     /// - Parameter masters: the masters that are told the new owner directly.
-    func moves(of transfer: SlotTransfer, sizes: SlotSizes, masters: [NodeSample]) -> [RepairStep] {
+    func moves(of transfer: SlotTransfer, sizes: SlotSizes, masters: [Server]) -> [RepairStep] {
         let (source, target) = (transfer.source, transfer.target)
-        guard let from = examination.party(source, knownTo: target), let to = examination.party(target, knownTo: source)
+        guard let from = examination.deployment.party(source, knownTo: target),
+            let to = examination.deployment.party(target, knownTo: source)
         else { return [] }
         let others = masters.map(\.name).filter { $0 != source.name && $0 != target.name }
         let size = Formatter.bytes(Int64(sizes.bytes(in: transfer.slots)))
@@ -61,7 +63,7 @@ struct RebalanceSteps {
             """
         )
         // An atomic migration can be cancelled at any time, and each one makes the source fork.
-        let isAtomic = ServerState(source).flatMap { ServerState(target)?.migratesAtomically(from: $0) } == true
+        let isAtomic = target.migratesAtomically(from: source)
         return transfer.slots.parts(of: isAtomic ? HashSlot.count : Self.slotsPerStep).map { part in
             let move = SlotMove(.slots, slots: part, source: from, target: to, others: others)
             var step = RepairStep(origin: origin, findings: [finding], title: title, move: move)
@@ -76,8 +78,8 @@ struct RebalanceSteps {
 
 /// The slots that one master hands to another.
 struct SlotTransfer {
-    let source: NodeSample
-    let target: NodeSample
+    let source: Server
+    let target: Server
     let slots: SlotSet
 }
 

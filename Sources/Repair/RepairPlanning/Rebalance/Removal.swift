@@ -1,7 +1,8 @@
 import ClusterModel
+import Deployment
 import Examination
+import Gate
 import Localization
-import Samples
 
 /// Plans how the nodes of `--remove` leave, before and after their slots have moved.
 struct Removal {
@@ -16,16 +17,16 @@ struct Removal {
     private var language: Language { examination.language }
 
     /// Replicas come first, because a node can't forget its master.
-    private var leaving: [NodeSample] {
+    private var leaving: [Server] {
         members.leaving.filter { !$0.isClusterMaster } + members.leaving.filter(\.isClusterMaster)
     }
 
     /// The removed nodes that would join another shard by themselves.
-    private var migratingNodes: [NodeSample] {
+    private var migratingNodes: [Server] {
         leaving.filter { node in
             let master = members.master(of: node) ?? node
             return members.isLeaving(master) && !master.servedSlots.isEmpty
-                && node.config?[Self.replicaMigration]?.text == "yes"
+                && node[Self.replicaMigration] == "yes"
         }
     }
 
@@ -36,14 +37,8 @@ struct Removal {
         let weakened = members.owners.filter { master in
             !members.isLeaving(master) && members.replicas(of: master).contains(where: members.isLeaving)
         }
-        guard !weakened.isEmpty else { return [] }
-        do {
-            let state = try ServiceState(examination)
-            return weakened.compactMap { master in
-                state.writeObstacle(of: master, replicas: members.stayingReplicas(of: master).map(\.name))
-            }
-        } catch {
-            return [RequestObstacle.unreadableScan(error)]
+        return weakened.compactMap { master in
+            examination.deployment.writeObstacle(of: master, replicas: members.stayingReplicas(of: master).map(\.name))
         }
     }
 
@@ -53,7 +48,7 @@ struct Removal {
     }
 
     /// - Parameter heir: the master that takes the staying replicas of a removed master.
-    func steps(heir: (NodeSample) -> NodeSample?, after enlargement: Enlargement) -> [RepairStep] {
+    func steps(heir: (Server) -> Server?, after enlargement: Enlargement) -> [RepairStep] {
         var steps: [RepairStep] = []
         for master in leaving where master.isClusterMaster {
             guard let heir = heir(master) else { continue }
@@ -68,7 +63,7 @@ struct Removal {
         }
         for node in leaving { steps += forget(node, after: enlargement) }
         // A node that still knew the cluster would keep replicating, and would sooner or later join again.
-        for node in leaving where node.nodes?.nodes.count != 1 {
+        for node in leaving where node.view?.nodes.count != 1 {
             var step = builder.step(
                 .reset(isHard: true),
                 on: node,
@@ -86,36 +81,35 @@ struct Removal {
     }
 
     /// What CLUSTER RESET leaves behind: subscribers that would get no more messages, and files with old keys.
-    private func cleanUp(_ node: NodeSample) -> [RepairStep] {
+    private func cleanUp(_ node: Server) -> [RepairStep] {
         let isLeaving = members.isLeaving(node)
-        guard isLeaving || node.info?.databases.isEmpty == true else { return [] }
+        guard isLeaving || node.isEmpty else { return [] }
         let files = OldDataFiles(of: node, in: examination)
         // INFO does not show what a file holds, so a node that has left is clean once it has written the file again.
         var steps = files.removable.map { builder.clear($0, on: node) }.filter { step in
             guard !isLeaving, case .clearFile(let file) = step.action else { return true }
             return goal.isUnfinished(step) || !files.hasWrittenOnRequest(file)
         }
-        let hasSubscribers = ["pubsub_channels", "pubsub_patterns"].contains { node.info?.isPositive($0) == true }
         let disconnection = builder.step(
             .disconnectSubscribers,
             on: node,
             title: language.localized("make the subscribers connect to a node that gets the messages")
         )
-        if hasSubscribers, isLeaving || goal.isUnfinished(disconnection) { steps.insert(disconnection, at: 0) }
+        if node.hasSubscribers, isLeaving || goal.isUnfinished(disconnection) { steps.insert(disconnection, at: 0) }
         for index in steps.indices { steps[index].ordering.isBestEffort = true }
         return steps
     }
 
     /// The removed nodes that have the temporary setting from an interrupted run, and so differ from the others.
-    private var nodesChangedEarlier: [NodeSample] {
-        guard members.staying.allSatisfy({ $0.config?[Self.replicaMigration]?.text == "yes" }) else { return [] }
-        return members.removed.filter { $0.config?[Self.replicaMigration]?.text == "no" }
+    private var nodesChangedEarlier: [Server] {
+        guard members.staying.allSatisfy({ $0[Self.replicaMigration] == "yes" }) else { return [] }
+        return members.removed.filter { $0[Self.replicaMigration] == "no" }
     }
 
-    private func forget(_ node: NodeSample, after enlargement: Enlargement) -> [RepairStep] {
+    private func forget(_ node: Server, after enlargement: Enlargement) -> [RepairStep] {
         guard let id = node.id else { return [] }
         // An added node learns of the removed ones when it joins.
-        let listing = members.staying.filter { $0.nodes?[id] != nil || members.isAdded($0) }
+        let listing = members.staying.filter { $0.view?[id] != nil || members.isAdded($0) }
         let title = language.localized("remove \(node.name) from the cluster")
         var steps = listing.map { builder.step(.forget(id), on: $0, title: title) }
         if let master = members.master(of: node), !members.isLeaving(master), !steps.isEmpty,

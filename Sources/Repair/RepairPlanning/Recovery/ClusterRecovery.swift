@@ -1,10 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
+import Gate
 import Localization
-import Nodes
 import RuleFormat
-import Samples
 
 /// The commands of a ``Recovery`` in a cluster.
 ///
@@ -13,6 +12,7 @@ import Samples
 struct ClusterRecovery {
     private let recovery: Recovery
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let language: Language
 
     init(_ recovery: Recovery) {
@@ -51,9 +51,9 @@ struct ClusterRecovery {
         for case (let master, .promote(let replica)) in recovery.outages {
             if let objection = blockedVoters(of: replica, replacing: master) { return objection }
         }
-        if let member = examination.clusterMembers.first,
-            let node = examination.sample.nodes.first(where: {
-                $0.isNew && examination.introduction(of: $0, to: member) == nil
+        if let member = deployment.clusterMembers.first,
+            let node = deployment.queried.first(where: {
+                $0.isNew && deployment.introduction(of: $0, to: member) == nil
             })
         {
             return .unreachableAddress(node.name)
@@ -63,28 +63,20 @@ struct ClusterRecovery {
 
     /// Says which bus links keep a replica from being elected; nil if none does.
     func blockedVoters(of replica: NodeName, replacing master: Member) -> RecoveryObjection? {
-        guard let voters = voters(for: replica, replacing: master), !voters.areEnough, !voters.blocked.isEmpty else {
-            return nil
-        }
-        return .blockedVoters(voters.blocked, replica: replica, master: master.name)
-    }
-
-    private func voters(for replica: NodeName, replacing master: Member) -> Voters? {
-        master.line.map {
-            Voters(for: examination.member(replica), replacing: $0.id, among: recovery.members, in: examination)
-        }
+        let blocked = master.line.map { deployment.blockedVoters(of: replica, replacing: $0.id) } ?? []
+        return blocked.isEmpty ? nil : .blockedVoters(blocked, replica: replica, master: master.name)
     }
 
     /// Names the members that were neither examined nor declared lost, if they may serve clients or hold unique data.
     private var partialView: RecoveryObjection? {
         let unexamined = recovery.members.filter { member in
-            !recovery.lost.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
+            !recovery.lost.contains(member) && member.line.map { deployment.name(of: $0.id) == nil } == true
                 && recovery.start(member.name).isEmpty && !(member.isGhost && member.slots.isEmpty)
         }
         let lastCopies = recovery.lost.filter { !$0.slots.isEmpty }.map(recovery.replicas).filter { shard in
             shard.allSatisfy { unexamined.contains($0) || recovery.copies[$0.name].isEmpty }
         }
-        let hasMajority = examination.hasMajority
+        let hasMajority = deployment.hasMajority
         // A server whose files were read is known to be stopped.
         let missing = unexamined.filter {
             !hasMajority && recovery.copies[$0.name].place == .unknown || lastCopies.joined().contains($0)
@@ -114,7 +106,7 @@ struct ClusterRecovery {
         var step = Recovery.step(
             on: replica.name,
             title: "promote this replica of \(master.name)" + (isNewest ? ", because it has the most recent data" : ""),
-            action: .failover(voters(for: replica.name, replacing: master)?.areEnough == true ? .force : .takeover)
+            action: .failover(deployment.votes(for: replica.name, replacing: masterID).areCertain ? .force : .takeover)
         )
         if step.action == .failover(.takeover), recovery.copies[master.name].place == .unknown {
             step.impact.warning = language.localized(
@@ -132,18 +124,18 @@ struct ClusterRecovery {
                 them, restore the old nodes.conf of that server instead
                 """
             )
-        } else if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
+        } else if deployment.running(replica.name).map(deployment.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
             markDataLoss(of: master, in: &step)
         }
         step.guards = [Condition(replica.name, kind: .listsAsReplica(replica: id, master: masterID))]
-        step.verification.checks = examination.clusterMembers.map { $0.sees(master.slots, at: id) }
-        step.verification.checks += examination.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
+        step.verification.checks = deployment.clusterMembers.map { $0.sees(master.slots, at: id) }
+        step.verification.checks += deployment.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
             other.id.map { Condition(other.name, kind: .listsAsReplica(replica: $0, master: id)) }
         }
         // A replica that has just started must learn the current epoch, and reach the voters.
-        let knowsMasters = Condition(replica.name, kind: .knows(examination.masters.compactMap(\.id)))
+        let knowsMasters = Condition(replica.name, kind: .knows(deployment.masters.compactMap(\.id)))
         return start(replica, following: masterID).checked(by: [knowsMasters]) + [step]
-            + examination.masters.flatMap { reopen($0.importedSlots.intersection(master.slots), from: replica, to: $0) }
+            + deployment.masters.flatMap { reopen($0.importing.intersection(master.slots), from: replica, to: $0) }
     }
 
     /// The dataset of a master that has restarted with its data but a new node ID, if the replica lacks some of it.
@@ -151,8 +143,8 @@ struct ClusterRecovery {
     /// Such a server knows no other node, and claims the slots of the keys that it has loaded.
     private func newerData(of master: Member, missingOn replica: Member) -> DataCopy? {
         let promoted = recovery.copies[replica.name]
-        let restarted = examination.sample.nodes.filter { node in
-            guard node.isLoneNode, let claimed = node.nodes?.myself?.slots else { return false }
+        let restarted = deployment.queried.filter { node in
+            guard node.isLoneNode, let claimed = node.view?.myself?.slots else { return false }
             return !claimed.intersection(master.slots).isEmpty
         }
         return restarted.map { recovery.copies[$0.name] }.first { dataset in
@@ -163,11 +155,11 @@ struct ClusterRecovery {
 
     /// Steps for the masters that have missed the failover of a node from which they import slots.
     private var staleImports: [RepairStep] {
-        examination.masters.filter { !$0.importedSlots.isEmpty }.flatMap { node in
+        deployment.masters.filter { !$0.importing.isEmpty }.flatMap { node in
             let absent = Set((recovery.lost + recovery.absent).compactMap(\.line?.id))
-            let open = (node.nodes?.myself?.openSlots ?? []).filter { absent.contains($0.peer) }.map(\.slot)
-            let stale = node.importedSlots.intersection(SlotSet(slots: open))
-            return recovery.members.filter { examination.member($0.name) != nil && $0.name != node.name }.flatMap {
+            let open = (node.view?.myself?.openSlots ?? []).filter { absent.contains($0.peer) }.map(\.slot)
+            let stale = node.importing.intersection(SlotSet(slots: open))
+            return recovery.members.filter { deployment.running($0.name) != nil && $0.name != node.name }.flatMap {
                 reopen($0.slots.intersection(stale), from: $0, to: node)
             }
         }
@@ -177,7 +169,7 @@ struct ClusterRecovery {
     ///
     /// A node ignores gossip about a slot that it imports, so it returns CLUSTERDOWN while the old owner is down.
     /// CLUSTER FORGET of that owner would close the slot, and hide its keys. Seen on Redis 7.2.11 and 8.8.0.
-    private func reopen(_ slots: SlotSet, from owner: Member, to importer: NodeSample) -> [RepairStep] {
+    private func reopen(_ slots: SlotSet, from owner: Member, to importer: Server) -> [RepairStep] {
         guard !slots.isEmpty, let source = owner.line?.id, let target = importer.id else { return [] }
         let actions: [(NodeName, Action)] =
             slots.map { (importer.name, .assignSlot($0, source)) } + [
@@ -212,20 +204,20 @@ struct ClusterRecovery {
             case .promote(let name): shard = shard.filter { $0.name == name } + shard.filter { $0.name != name }
             case .startMaster, nil: break
             }
-            let running = shard.filter { examination.member($0.name) != nil || started.contains($0.name) }
+            let running = shard.filter { deployment.running($0.name) != nil || started.contains($0.name) }
             guard let owner = running.first, owner == shard.first, let id = owner.line?.id else { continue }
             owners.append(Owner(name: owner.name, id: id, replicas: running.count - 1))
         }
-        var members = examination.clusterMembers
-        var spare = examination.sample.nodes.filter(\.isNew)
+        var members = deployment.clusterMembers
+        var spare = deployment.queried.filter(\.isNew)
         // Each promotion and each survivor may raise the cluster's epoch by one.
         var epoch =
             (members.compactMap { $0.clusterInfo?.currentEpoch }.max().map { Int($0) } ?? 0) + recovery.outages.count
         var shared: [(master: Member, slots: SlotSet, heirs: [Owner]?)] = []
         for var master in orphans {
             // A master that imports a slot has the keys that were already moved.
-            for node in examination.masters {
-                let slots = node.importedSlots.intersection(master.slots)
+            for node in deployment.masters {
+                let slots = node.importing.intersection(master.slots)
                 guard let id = node.id, !slots.isEmpty else { continue }
                 shared.append((master, slots, [Owner(name: node.name, id: id)]))
                 master.slots = master.slots.subtracting(slots)
@@ -243,8 +235,8 @@ struct ClusterRecovery {
             owners.append(Owner(name: node.name, id: id))
         }
         steps += shared.flatMap { share($0.slots, of: $0.master, among: $0.heirs ?? owners, members: members) }
-        let orphanedReplicas = examination.clusterMembers.filter { node in
-            recovery.lost.contains { $0.line?.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
+        let orphanedReplicas = deployment.clusterMembers.filter { node in
+            recovery.lost.contains { $0.line?.id == node.masterID && $0.slots.isEmpty }
         }
         for node in orphanedReplicas + spare {
             owners.sort { ($0.replicas, $0.name) < ($1.replicas, $1.name) }
@@ -277,7 +269,7 @@ struct ClusterRecovery {
     /// Steps that assign a lost master's slots to a new node.
     ///
     /// The config epoch comes first, because it can be set only while the node knows no others.
-    private func replace(_ master: Member, by node: NodeSample, epoch: Int, members: [NodeSample])
+    private func replace(_ master: Member, by node: Server, epoch: Int, members: [Server])
         -> [RepairStep]
     {
         var first = Recovery.step(
@@ -298,8 +290,7 @@ struct ClusterRecovery {
             + introduce(node, to: members).checked(by: members.map { $0.sees(master.slots, at: node.id) })
     }
 
-    private func share(_ all: SlotSet, of master: Member, among owners: [Owner], members: [NodeSample]) -> [RepairStep]
-    {
+    private func share(_ all: SlotSet, of master: Member, among owners: [Owner], members: [Server]) -> [RepairStep] {
         let slots = Array(all)
         return owners.enumerated().flatMap { index, owner -> [RepairStep] in
             let part = SlotSet(
@@ -316,16 +307,16 @@ struct ClusterRecovery {
                 title: "reassign slots \(part.shortened) from \(master.name) to this node",
                 action: .addSlots(part)
             )
-            let node = examination.member(owner.name)
+            let node = deployment.running(owner.name)
             let listed =
-                node == nil ? part : part.intersection(master.line.flatMap { node?.nodes?[$0.id]?.slots } ?? SlotSet())
+                node == nil ? part : part.intersection(master.line.flatMap { node?.view?[$0.id]?.slots } ?? SlotSet())
             if !listed.isEmpty { step.precedingActions = [.deleteSlots(listed)] }
             step.verification.checks = members.map {
                 $0.name == owner.name
                     ? Condition($0.name, kind: .slotsBelong(part, to: owner.id)) : $0.sees(part, at: owner.id)
             }
             markDataLoss(of: master, in: &step)
-            if node?.importedSlots.intersection(part).isEmpty == false {
+            if node?.importing.intersection(part).isEmpty == false {
                 step.impact.warning = language.localized(
                     "only the keys that were already migrated to \(owner.name) will be kept"
                 )
@@ -339,8 +330,8 @@ struct ClusterRecovery {
         step.impact.warning = language.localized("all keys of \(master.name) will be lost, and its slots will be empty")
     }
 
-    private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {
-        guard let introducer = members.first, let meet = examination.introduction(of: node, to: introducer) else {
+    private func introduce(_ node: Server, to members: [Server]) -> [RepairStep] {
+        guard let introducer = members.first, let meet = deployment.introduction(of: node, to: introducer) else {
             return []
         }
         var step = Recovery.step(
@@ -370,26 +361,22 @@ struct ClusterRecovery {
         if !steps.isEmpty, !recovery.outages.isEmpty, recovery.unrestored.isEmpty,
             recovery.members.reduce(0, { $0 + $1.slots.count }) == HashSlot.count
         {
-            let observers = nodes.filter { examination.member($0)?.importedSlots.isEmpty == true }
+            let observers = nodes.filter { deployment.running($0)?.importing.isEmpty == true }
             steps[steps.count - 1].verification.checks += observers.map { Condition($0, kind: .stateOK) }
         }
         return steps
     }
 }
 
-extension NodeSample {
+extension Server {
     /// An empty cluster node that has never been a member of a cluster.
     fileprivate var isNew: Bool {
-        guard state == .answered, isLoneNode, let own = nodes?.myself else { return false }
-        return own.slots.isEmpty && own.configEpoch == 0 && info?.databases.isEmpty == true
-    }
-
-    fileprivate var importedSlots: SlotSet {
-        SlotSet(slots: (nodes?.myself?.openSlots ?? []).filter { $0.direction == .importing }.map(\.slot))
+        guard isExamined, isLoneNode, let own = view?.myself else { return false }
+        return own.slots.isEmpty && own.configEpoch == 0 && isEmpty
     }
 
     /// Checks that this node has learned of the new owner; a node ignores gossip about slots that it imports.
     func sees(_ slots: SlotSet, at owner: NodeID?) -> Condition {
-        Condition(name, kind: .slotsBelong(slots.subtracting(importedSlots), to: owner))
+        Condition(name, kind: .slotsBelong(slots.subtracting(importing), to: owner))
     }
 }

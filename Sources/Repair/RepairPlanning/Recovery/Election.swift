@@ -1,14 +1,13 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Platform
 import RuleFormat
-import Samples
 
 /// An automatic failover that is under way, and that can succeed.
-struct Election {
+struct Election: Equatable {
     /// With a longer node timeout, a repair is faster than waiting.
     private static let maxTime = Duration.seconds(60)
     /// The time for the failure reports, the candidate's delay and the votes.
@@ -31,11 +30,11 @@ struct Election {
     var leavesTimeToStart: Bool { timeLeft - Self.votingTime >= Self.startTime * 2 }
 
     /// Nil if no replica is eligible, too few voters are reachable, or the election is overdue.
-    init?(replacing master: Member, among members: [Member], in examination: Examination) {
+    init?(replacing master: Member, in examination: Examination) {
         let pending =
             master.line == nil
             ? Self.bySentinels(master.name, in: examination, delay: Self.delayAfterSilence)
-            : Self.byMasters(master, among: members, in: examination)
+            : Self.byMasters(master, in: examination)
         guard let pending else { return nil }
         self.init(master: master.name, replica: pending.replica, delay: pending.delay)
     }
@@ -46,7 +45,7 @@ struct Election {
     /// soon wins: its offset grows, while a Sentinel keeps the last offset that the real master had as a replica.
     /// - Parameter finding: a finding whose main node is the demoted server.
     init?(ending finding: Finding, in examination: Examination) {
-        let copies = examination.copies
+        let copies = examination.deployment.copies
         guard let server = finding.nodes.first, let realMaster = copies[server].master,
             copies[realMaster].process?.isMaster == true
         else { return nil }
@@ -60,41 +59,39 @@ struct Election {
         self.init(master: server, replica: pending.replica, delay: pending.delay)
     }
 
-    private init?(master: NodeName, replica: NodeName, delay: Duration) {
+    init?(master: NodeName, replica: NodeName, delay: Duration) {
         self.master = master
         self.replica = replica
         timeLeft = .seconds(max(.zero, delay).components.seconds) + Self.votingTime
         if timeLeft > Self.maxTime { return nil }
     }
 
-    private static func byMasters(_ master: Member, among members: [Member], in examination: Examination)
+    private static func byMasters(_ master: Member, in examination: Examination)
         -> (replica: NodeName, delay: Duration)?
     {
         // Some versions never mark a node as failed once they have lost its address.
         guard let id = master.line?.id, !master.isGhost || master.line?.flags.contains(.fail) == true else {
             return nil
         }
-        let takeovers = withWarningOnFailure("the outcome of the election can't be predicted") {
-            try examination.store.read { try TakeoverDerivation.derive(from: $0) }
+        let deployment = examination.deployment
+        let eligible = Set(deployment.takeovers.values.joined().filter(\.eligible).map(\.replica))
+        let candidates = deployment.liveReplicas(of: id).filter {
+            eligible.contains($0.name) && deployment.votes(for: $0.name, replacing: id).areCertain
         }
-        let eligible = Set((takeovers ?? []).filter(\.eligible).map(\.replica))
-        let candidates = examination.liveReplicas(of: id).filter {
-            eligible.contains($0.name) && Voters(for: $0, replacing: id, among: members, in: examination).areEnough
-        }
-        guard let replica = examination.successor(among: candidates),
+        guard let replica = examination.deployment.successor(among: candidates),
             let silence = replica.pendingPing(to: id) ?? (master.absence == .stopped ? .zero : nil)
         else { return nil }
-        let timeout = Duration.milliseconds(replica.config?["cluster-node-timeout"]?.text.flatMap { Int($0) } ?? 15_000)
+        let timeout = Duration.milliseconds(replica.number(of: "cluster-node-timeout") ?? 15_000)
         return silence > timeout * 2 + votingTime ? nil : (replica.name, timeout - silence)
     }
 
-    private static func delayAfterSilence(_ entry: SentinelEntry, downAfter: Duration) -> Duration? {
-        entry.integer("last-ok-ping-reply").map { downAfter - .milliseconds($0) }
+    private static func delayAfterSilence(_ entry: MonitoredInstance, downAfter: Duration) -> Duration? {
+        entry.silence.map { downAfter - .milliseconds($0) }
     }
 
-    private static func delayAfterDemotion(_ entry: SentinelEntry, downAfter: Duration) -> Duration? {
-        let hasNoticed = Role(reported: entry.text("role-reported")) == .replica
-        let elapsed = hasNoticed ? entry.integer("role-reported-time") : 0
+    private static func delayAfterDemotion(_ entry: MonitoredInstance, downAfter: Duration) -> Duration? {
+        let hasNoticed = entry.reportedRole == .replica
+        let elapsed = hasNoticed ? entry.timeInRole : 0
         return elapsed.map { downAfter + wrongRoleTolerance - .milliseconds($0) }
     }
 
@@ -105,11 +102,12 @@ struct Election {
         _ master: NodeName,
         despite trigger: Finding? = nil,
         in examination: Examination,
-        delay timeUntilDown: (SentinelEntry, _ downAfter: Duration) -> Duration?
+        delay timeUntilDown: (MonitoredInstance, _ downAfter: Duration) -> Duration?
     ) -> (replica: NodeName, delay: Duration)? {
-        let sentinels = examination.copies.sentinels.filter { $0.master == master }
-        guard let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
-            let replica = sentinel.candidate, let entry = examination.entry(of: sentinel),
+        let deployment = examination.deployment
+        let sentinels = deployment.copies.sentinels.filter { $0.master == master }
+        guard let sentinel = sentinels.first(where: { deployment.running($0.candidate) != nil }),
+            let replica = sentinel.candidate, let entry = deployment.group(of: sentinel)?.master,
             let delay = timeUntilDown(entry, .milliseconds(sentinel.downAfterMilliseconds)),
             delay + maxSentinelTime > .zero
         else { return nil }
@@ -117,80 +115,10 @@ struct Election {
             $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error && $0.id != trigger?.id
         }
         if isBlocked { return nil }
-        // The Sentinels may not have noticed yet that some of them are down, too.
-        let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
-        let neededVotes = max(majority, entry.integer("quorum") ?? 1)
-        let model = examination.authentication
-        let canSucceed = sentinels.map(\.node).contains { leader in
-            let votes = sentinels.count {
-                $0.node == leader || model?.check(.sentinelPeer, from: leader, to: $0.node).preventsFailover != true
-            }
-            return votes >= neededVotes
-                && model?.check(.sentinelServer, from: leader, to: replica).preventsFailover != true
+        let votes = deployment.votes(inGroup: sentinel.group) { leader in
+            sentinels.contains { $0.node == leader }
+                && !deployment.authentication.check(.sentinelServer, from: leader, to: replica).preventsFailover
         }
-        return canSucceed ? (replica, delay) : nil
-    }
-}
-
-/// The masters that would vote for a replica.
-struct Voters {
-    /// A ping that has waited for longer shows a broken bus link.
-    private static let maxPingAge = Duration.milliseconds(1500)
-
-    /// Whether they are a majority of the masters with slots.
-    let areEnough: Bool
-    /// Running masters that have no working bus link with the replica.
-    let blocked: [NodeName]
-
-    /// - Parameter replica: nil for a replica that has yet to be started.
-    init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
-        func isBroken(from node: NodeSample?, to id: NodeID?) -> Bool {
-            let age = id.flatMap { node?.pendingPing(to: $0) } ?? .zero
-            return age > Self.maxPingAge
-        }
-        let owners = members.filter { !$0.slots.isEmpty }
-        // A master does not vote for the replica of a node that it has forgotten.
-        let running = owners.filter {
-            $0.absence == nil && examination.member($0.name)?.nodes.map { $0[master] != nil } != false
-        }
-        let unreached = running.filter {
-            isBroken(from: replica, to: $0.line?.id) || isBroken(from: examination.member($0.name), to: replica?.id)
-        }
-        // A master that has only just crashed is not yet known to be absent.
-        blocked = unreached.filter { $0.signOfLife != nil }.map(\.name)
-        areEnough = (running.count - unreached.count) * 2 > owners.count
-    }
-}
-
-extension NodeSample {
-    /// The age of its unanswered ping to a member; nil if there is none.
-    fileprivate func pendingPing(to id: NodeID) -> Duration? {
-        guard let sent = nodes?[id]?.pingSent, sent > 0, let now = clockMilliseconds else { return nil }
-        return .milliseconds(now.minus(sent))
-    }
-}
-
-extension Examination {
-    /// The reply of a Sentinel to SENTINEL MASTER.
-    func entry(of sentinel: Copies.Sentinel) -> SentinelEntry? {
-        member(sentinel.node)?.sentinel?.masters.map(\.line).first { $0.text("name") == sentinel.group }
-    }
-
-    /// The condition that a Sentinel sends clients to one of these servers, at the address that it has for the server.
-    func announcement(of servers: [NodeName], by sentinel: Copies.Sentinel) -> Condition {
-        let observer = member(sentinel.node)
-        let listed = (observer?.sentinel?.masters ?? []).flatMap { [$0.line] + $0.replicas }.compactMap(\.endpoint)
-        let addresses = listed.filter { address in
-            servers.contains(copies.node(at: address.advertised(by: observer?.endpoint ?? address)))
-        }
-        let expected = addresses.isEmpty ? servers.compactMap(\.endpoint) : addresses
-        return Condition(sentinel.node, kind: .announces(group: sentinel.group, oneOf: expected))
-    }
-
-    /// The condition that a Sentinel has completed the failover from its current master.
-    func endOfFailover(at sentinel: Copies.Sentinel) -> Condition {
-        // Without an address, the condition holds for any master.
-        let address = entry(of: sentinel)?.endpoint ?? sentinel.master.endpoint ?? Endpoint(host: "", port: 0)
-        return Condition(sentinel.node, kind: .failoverEnded(group: sentinel.group, master: address))
+        return votes?.areCertain == true ? (replica, delay) : nil
     }
 }

@@ -1,7 +1,6 @@
 package import ClusterModel
+import Deployment
 package import Examination
-import Nodes
-import Samples
 
 extension Examination {
     /// The seeds for the scans during a repair.
@@ -11,9 +10,9 @@ extension Examination {
     package func seedsForRescans(from seeds: [Endpoint]) -> [Endpoint] {
         var usableSeeds = seeds
         if let lost { usableSeeds.removeAll { lost.contains(NodeName($0)) } }
-        if usableSeeds.isEmpty, let server = servers.first { usableSeeds = [server.endpoint] }
+        if usableSeeds.isEmpty, let server = deployment.servers.first { usableSeeds = [server.endpoint] }
         // A scan may find a lone node only through its old ID, which a CLUSTER FORGET of the repair may remove.
-        let loneNodes = sample.nodes.filter { $0.state == .answered && $0.isLoneNode }
+        let loneNodes = deployment.queried.filter { $0.isExamined && $0.isLoneNode }
         return usableSeeds + loneNodes.map(\.endpoint).filter { !usableSeeds.contains($0) }
     }
 }

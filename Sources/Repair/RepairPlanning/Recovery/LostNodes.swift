@@ -1,11 +1,11 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// Checks the operator's declaration that nodes are permanently lost, and plans the recovery without them.
 ///
@@ -29,7 +29,7 @@ enum LostNodes {
     private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(
         node: NodeName, objection: RecoveryObjection
     )] {
-        let copies = examination.copies
+        let copies = examination.deployment.copies
         return plan.steps.compactMap { step in
             let node = step.node
             let copy = copies[step.node]
@@ -47,7 +47,8 @@ enum LostNodes {
     private static func draft(lost names: [String], promoting chosen: [NodeName], in examination: Examination)
         throws(PlanningError) -> RepairPlan
     {
-        let members = Member.all(in: examination)
+        let deployment = examination.deployment
+        let members = Member.all(in: examination.deployment)
         var lost: [Member] = []
         for name in names {
             let member = try member(named: name, among: members, in: examination)
@@ -55,14 +56,14 @@ enum LostNodes {
         }
         var examination = examination
         // Replicas may know a master by an address that the cluster has dropped.
-        let followed = lost.compactMap(\.line).flatMap { examination.liveReplicas(of: $0.id) }.compactMap {
-            examination.copies[$0.name].master
+        let followed = lost.compactMap(\.line).flatMap { deployment.liveReplicas(of: $0.id) }.compactMap {
+            deployment.copies[$0.name].master
         }
-        let addresses = Set(lost.compactMap(\.address) + followed).filter { examination.member($0) == nil }
+        let addresses = Set(lost.compactMap(\.address) + followed).filter { deployment.running($0) == nil }
         examination.lost = addresses
         for name in chosen
-        where examination.copies[name].master.map((followed + addresses).contains) != true
-            || examination.member(name) == nil
+        where deployment.copies[name].master.map((followed + addresses).contains) != true
+            || deployment.running(name) == nil
         {
             throw PlanningError(RecoveryObjection.notAReplica(name))
         }
@@ -115,8 +116,9 @@ enum LostNodes {
 
     /// A warning that the lost master may have had other replicas; nil in a cluster and under Sentinel.
     private static func unlistedReplicasWarning(in examination: Examination) -> String? {
-        guard examination.clusterMembers.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
-        let list = examination.servers.map(\.name).joined(separator: ", ")
+        let deployment = examination.deployment
+        guard deployment.clusterMembers.isEmpty, deployment.copies.sentinels.isEmpty else { return nil }
+        let list = deployment.servers.map(\.name).joined(separator: ", ")
         return examination.language.localized(
             """
             rcdoctor has compared only the data of \(list). Any other replicas may have newer data, so pass their \

@@ -1,8 +1,8 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
-import Samples
+import Gate
 
 /// The running replicas whose data the servers may overwrite by themselves, whatever the rest of the plan does.
 struct PendingSyncs {
@@ -18,13 +18,14 @@ struct PendingSyncs {
         guard examination.kind == .live, examination.diagnosis.cluster.service == nil else { return }
         lazy var gate = Gate(examination)
         let findings = examination.diagnosis.unfilteredFindings
-        let disconnected = examination.servers.filter { $0.info?["master_link_status"] == "down" }
-        for replica in disconnected + examination.replacedMasters {
-            let copies = examination.copies
+        let disconnected = examination.deployment.servers.filter { $0.isLinkDown }
+        for replica in disconnected + examination.deployment.replacedMasters {
+            let copies = examination.deployment.copies
             let copy = copies[replica.name]
             guard let master = copy.master, !copy.isEmpty, copy.place == .memory else { continue }
             let election = recovery.elections.first { $0.master == master }
-            guard let source = examination.member(election?.replica ?? master), source.name != replica.name else {
+            guard let source = examination.deployment.running(election?.replica ?? master), source.name != replica.name
+            else {
                 continue
             }
             // Servers that replicate from each other serve no sync.
@@ -44,12 +45,5 @@ struct PendingSyncs {
             backups.append(step)
             isImminent = isImminent || isDue
         }
-    }
-}
-
-extension NodeSample {
-    /// Whether a replica of this server has requested a full sync that has not ended.
-    var hasWaitingReplica: Bool {
-        info.flatMap { ReplicationInfo($0) }?.replicas.contains { $0.state != "online" } ?? false
     }
 }

@@ -1,8 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import RuleFormat
@@ -10,29 +11,17 @@ import Rules
 
 /// Plans for all absent members together: which to wait for, to start or to replace, and in what order.
 ///
-/// Each shard without a running master gets a ``Remedy``, so that it resumes from its newest data. `ClusterRecovery` and
-/// `ReplicationRecovery` turn the remedies into commands.
+/// Each shard without a running master is classified as a ``ShardOutage``, whose ``Remedy`` resumes it from its
+/// newest data. `ClusterRecovery` and `ReplicationRecovery` turn the remedies into commands.
 struct Recovery {
-    /// How a shard gets a running master again.
-    enum Remedy {
-        case wait(Election)
-        /// The files of the master have the newest data.
-        case startMaster
-        /// The replica at this address is promoted; the old master is started only afterwards.
-        case promote(NodeName)
-        /// The master is declared lost, and has no replica.
-        case reassignSlots
-        /// Nothing can safely be done without the operator.
-        case hold
-    }
-
     /// The origin of its steps, unless `attributed` lists them under a finding.
     static let origin = StepOrigin.request(.replaceLostNodes)
     /// Stands in for the rule and the finding of the steps of `--gone`, which run as one group.
     static let label = origin.label
 
     let examination: Examination
-    let copies: Copies
+    let deployment: Deployment
+    var copies: Copies { deployment.copies }
     /// All members; empty if none is absent.
     let members: [Member]
     /// The members that the operator has declared permanently lost.
@@ -56,28 +45,28 @@ struct Recovery {
         outages.compactMap { if case .wait(let election) = $0.remedy { election } else { nil } }
     }
     /// The masters of the shards that stay down after the plan.
-    var unrestored: [Member] { outages.filter { if case .hold = $0.remedy { true } else { false } }.map(\.master) }
+    var unrestored: [Member] { outages.filter { $0.remedy == .hold }.map(\.master) }
 
     /// - Parameter selected: limits the recovery to the members that these findings are about.
     init(_ examination: Examination, lost: [Member] = [], promoting chosen: [NodeName] = [], selected: [Finding]? = nil)
     {
         self.examination = examination
+        deployment = examination.deployment
         self.lost = lost
         self.chosen = chosen
         isForced = selected != nil
         findings = selected ?? examination.diagnosis.unmutedFindings.filter(\.isForRecovery)
         let isNeeded =
             examination.kind == .live && examination.diagnosis.cluster.service == nil
-            && !examination.absentMembers.isEmpty
-        members = isNeeded || !lost.isEmpty ? Member.all(in: examination) : []
-        copies = members.isEmpty ? Copies() : examination.copies
-        unqueried = members.isEmpty ? UnqueriedMembers() : UnqueriedMembers(examination)
+            && !examination.deployment.scan.absentMembers.isEmpty
+        members = isNeeded || !lost.isEmpty ? Member.all(in: examination.deployment) : []
+
+        unqueried = members.isEmpty ? UnqueriedMembers() : UnqueriedMembers(examination.deployment)
         absent = members.filter { !lost.contains($0) && needsRecovery($0) }
         for member in absent where member.absence == .stopped {
             startups[member.name] = Startup(of: member.name, ignoresFindings: isForced, in: examination)
         }
-        outages = (lost + absent).filter(isMaster).map { ($0, remedy(for: $0)) }
-        if !isForced { withholdUnnecessaryLosses() }
+        outages = remedies(for: (lost + absent).filter(isMaster))
     }
 
     /// The steps, not yet checked by the gate: promotions, then masters, then replicas and Sentinels.
@@ -189,108 +178,67 @@ struct Recovery {
         return copies[member.name].master == nil && !isSentinel(member)
     }
 
-    private func isSentinel(_ member: Member) -> Bool { examination.isSentinel(member.name) }
+    private func isSentinel(_ member: Member) -> Bool { deployment.isSentinel(member.name) }
 
-    private func remedy(for master: Member) -> Remedy {
-        let available = replicas(of: master).map(\.name).filter {
-            examination.member($0) != nil || !start($0).isEmpty && copies[$0].place != .unknown
+    private func outage(of master: Member) -> ShardOutage {
+        let candidates = replicas(of: master).map(\.name).filter {
+            deployment.isRunning($0) || !start($0).isEmpty && copies[$0].place != .unknown
         }
-        let ranked = copies.successors(among: available)
-        // Of equally current replicas, one that is running is promoted sooner.
-        let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .superseded } ?? ranked.first
-        let successor = ranked.first?.place == .memory ? ranked.first : best
-        if lost.contains(master) {
-            return (available.first(where: chosen.contains) ?? successor?.node).map(Remedy.promote) ?? .reassignSlots
-        }
-        let files = copies[master.name]
-        let canStart = !start(master.name).isEmpty
-        let newest = files.place == .unknown ? nil : copies.best(in: master.name)
-        let hasNewest = canStart && newest?.node == master.name
-        let isBlocked = objection(toReplacing: master) != nil
-        if !isForced, let election = Election(replacing: master, among: members, in: examination) {
-            // The election would discard the writes that a lagging replica lacks.
-            let elected = copies[election.replica]
-            let lagsBehindFiles = hasNewest && elected.containment(of: files) < .superseded
-            if isBlocked || !lagsBehindFiles || !election.leavesTimeToStart { return .wait(election) }
-        }
-        if isBlocked { return .hold }
-        if hasNewest { return .startMaster }
-        if let newest, newest.node != master.name {
-            let isAtLeastAsRecent = successor.map { $0.containment(of: newest) >= .superseded } ?? false
-            return promotion(of: isAtLeastAsRecent ? successor?.node ?? newest.node : newest.node, over: master)
-        }
-        guard let successor else { return canStart ? .startMaster : .hold }
-        // Neither dataset is known to contain the other, but only the master is known to have lost writes.
-        if files.containment(of: successor) == .lacking, successor.containment(of: files) > .lacking {
-            return promotion(of: successor.node, over: master)
-        }
-        if canStart, files.place != .unknown, let remedy = remedy(forDiverged: master, from: successor) {
-            return remedy
-        }
-        if canStart, !isCluster || files.containment(of: successor) > successor.containment(of: files) {
-            return .startMaster
-        }
-        return isCluster && (isForced || !successor.isEmpty) ? promotion(of: successor.node, over: master) : .hold
+        let isLost = lost.contains(master)
+        return ShardOutage(
+            ShardOutage.Evidence(
+                master: master.name,
+                copies: copies,
+                candidates: candidates,
+                isLost: isLost,
+                chosen: candidates.first(where: chosen.contains),
+                canStart: !start(master.name).isEmpty,
+                hasUnqueriedMembers: objection(toReplacing: master) != nil,
+                election: isForced || isLost ? nil : Election(replacing: master, in: examination),
+                isCluster: isCluster,
+                isForced: isForced,
+                canPromote: { canPromote($0, over: master) }
+            )
+        )
     }
 
-    /// The remedy if no dataset of the shard contains all others; nil if the replica can't be promoted.
-    ///
-    /// Service comes back in a way that overwrites nothing, if there is one. Otherwise the operator has to consent.
-    /// Either way, the dataset that keeps more keys is preferred.
-    private func remedy(forDiverged master: Member, from successor: DataCopy) -> Remedy? {
-        let files = copies[master.name]
-        let running = copies.attachedReplicas(of: master.name).filter { $0.place == .memory }
-        let startOverwritesNothing = running.allSatisfy { copies.survival(of: $0, under: files) >= .superseded }
-        let difference = files.comparison(with: successor)
-        // Clients would fork the history by writing to a master that lacks keys of its replica.
-        let hasMoreKeys = (difference?.missingKeys ?? 0) > (difference?.extraKeys ?? 0)
-        if startOverwritesNothing, !hasMoreKeys, successor.containment(of: files) < .superseded { return .startMaster }
-        // Without Sentinels or a cluster, clients reach only the master, which has to sync from the replica first.
-        let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
-        guard staysMaster || hasMoreKeys, case .promote = promotion(of: successor.node, over: master) else {
-            return nil
-        }
-        return .promote(successor.node)
-    }
-
-    /// Promotes a replica over a master that was not declared lost, if the known preconditions hold.
-    private func promotion(of replica: NodeName, over master: Member) -> Remedy {
+    /// Whether the known preconditions hold for promoting a replica over a master that was not declared lost.
+    private func canPromote(_ replica: NodeName, over master: Member) -> Bool {
         // Without Sentinels or a cluster, the replica hands the role back.
-        let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
-        guard examination.member(replica) != nil || !start(replica).isEmpty,
+        let staysMaster = isCluster || !deployment.sentinels(monitoring: master.name).isEmpty
+        guard deployment.isRunning(replica) || !start(replica).isEmpty,
             isForced || !staysMaster || copies[replica].noFailoverSetting == nil
-        else { return .hold }
+        else { return false }
         guard let id = master.line?.id else {
-            let isPossible =
-                !start(master, asReplicaOf: replica).isEmpty
+            return !start(master, asReplicaOf: replica).isEmpty
                 && (staysMaster || RoleSwap.isPossible(between: master.name, and: replica, in: examination))
                 && ReplicationRecovery(self).objection(toMonitoring: replica, replacing: master.name) == nil
-            return isPossible ? .promote(replica) : .hold
         }
-        let voters = Voters(for: examination.member(replica), replacing: id, among: members, in: examination)
-        return voters.areEnough || voters.blocked.isEmpty && !examination.mayBePartitioned ? .promote(replica) : .hold
+        return deployment.votes(for: replica, replacing: id).areCertain
+            || deployment.blockedVoters(of: replica, replacing: id).isEmpty && !deployment.mayBePartitioned
     }
 
-    /// Withdraws the remedies that may lose data, unless they are the last resort and end the whole outage.
-    private mutating func withholdUnnecessaryLosses() {
-        guard !outages.isEmpty else { return }
-        let gate = Gate(examination)
-        let risky = outages.indices.filter { index in
-            let (master, remedy) = outages[index]
-            guard !lost.contains(master) else { return false }
-            switch remedy {
-            case .startMaster:
-                let hostSteps = start(master.name).filter { $0.hostOperation != nil }
-                return hostSteps.contains { gate.evaluate($0.action, on: $0.node).mayLoseData }
-            case .promote(let replica): return isCluster && gate.evaluate(.failover(.force), on: replica).mayLoseData
-            case .wait, .reassignSlots, .hold: return false
-            }
+    /// The remedy of each shard that is down; one that may lose data must be the last resort, and end the whole outage.
+    private func remedies(for masters: [Member]) -> [(master: Member, remedy: Remedy)] {
+        lazy var gate = Gate(examination)
+        let proposals = masters.map { master in
+            let remedy = outage(of: master).remedy
+            let isRisky = !isForced && !lost.contains(master) && mayLoseData(remedy, for: master, gate: gate)
+            let hasBetterChance = isRisky && (hasUnreadData(master) || needsOperatorToLoadNewestData(master))
+            return (master: master, remedy: hasBetterChance ? .hold : remedy, isRisky: isRisky)
         }
-        for index in risky {
-            let master = outages[index].master
-            if hasUnreadData(master) || needsOperatorToLoadNewestData(master) { outages[index].remedy = .hold }
+        // A cluster serves no client while any shard is down.
+        let staysDown = isCluster && proposals.contains { $0.remedy == .hold }
+        return proposals.map { ($0.master, $0.isRisky && staysDown ? .hold : $0.remedy) }
+    }
+
+    private func mayLoseData(_ remedy: Remedy, for master: Member, gate: Gate) -> Bool {
+        switch remedy {
+        case .startMaster:
+            start(master.name).contains { $0.hostOperation != nil && gate.evaluate($0.action, on: $0.node).mayLoseData }
+        case .promote(let replica): isCluster && gate.evaluate(.failover(.force), on: replica).mayLoseData
+        case .wait, .reassignSlots, .hold: false
         }
-        if !unrestored.isEmpty, isCluster { for index in risky { outages[index].remedy = .hold } }
     }
 
     /// Whether a master's files hold the newest data of its shard, but the operator must act before it can start.
@@ -365,4 +313,18 @@ extension Finding {
         return nodes.contains { $0 == member.address || $0 == NodeName(withoutAddress: id) }
             || [row["id"]?.text, row["old_id"]?.text].contains(id.text)
     }
+}
+
+extension Examination {
+    /// Whether an automatic failover is under way, and can succeed.
+    package var awaitsElection: Bool { !Recovery(self).elections.isEmpty }
+
+    /// Whether some keys have no master that serves them.
+    package var hasOutage: Bool {
+        !Recovery(self).outages.isEmpty || !deployment.servers.contains(where: \.isMaster)
+            || deployment.clusterMembers.contains(where: \.isClusterDown)
+    }
+
+    /// Whether the servers are about to overwrite a dataset that must be backed up first.
+    package var needsUrgentBackup: Bool { PendingSyncs(Recovery(self)).isImminent }
 }

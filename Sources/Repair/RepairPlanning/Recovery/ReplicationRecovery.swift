@@ -1,17 +1,18 @@
 import ClusterModel
 import ConfigFiles
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Hosts
 import Localization
 import RuleFormat
-import Samples
 
 /// The commands of a ``Recovery`` outside of a cluster, with or without Sentinels.
 struct ReplicationRecovery {
     private let recovery: Recovery
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let copies: Copies
     /// The replicas that the user wants promoted.
     private let chosen: [NodeName]
@@ -38,7 +39,7 @@ struct ReplicationRecovery {
         for (master, remedy) in recovery.outages {
             switch remedy {
             case .startMaster: plan.steps += startAsMaster(master)
-            case .promote(let replica) where examination.member(replica) == nil:
+            case .promote(let replica) where deployment.running(replica) == nil:
                 // Plan the rest next round, once the replica's passwords and its state in Sentinel are known.
                 plan.steps += recovery.start(replica)
                 isComplete = false
@@ -56,7 +57,7 @@ struct ReplicationRecovery {
             }
         }
         for (index, step) in plan.steps.enumerated() {
-            guard case .start? = step.hostOperation, examination.mayHaveUnlistedReplicas(step.node) else { continue }
+            guard case .start? = step.hostOperation, deployment.mayHaveUnlistedReplicas(step.node) else { continue }
             plan.steps[index].impact.warning = language.localized(
                 "rcdoctor first listens at this address for a few seconds, to find and compare any further replicas"
             )
@@ -76,8 +77,8 @@ struct ReplicationRecovery {
         recovery.absent.map(\.name).filter { node in
             let saved = examination.hosts.config(ofStopped: node)?.monitoredLinks ?? []
             return saved.contains { group, epoch, _ in
-                let entries = copies.sentinels.filter { $0.group == group }.compactMap(examination.entry)
-                return entries.compactMap { $0.integer("config-epoch") }.max().map { $0 < epoch } ?? false
+                let entries = copies.sentinels.filter { $0.group == group }.compactMap(deployment.group)
+                return entries.compactMap(\.master.configEpoch).max().map { $0 < epoch } ?? false
             }
         }
     }
@@ -87,9 +88,9 @@ struct ReplicationRecovery {
         var steps = recovery.start(master.name)
         guard let index = steps.firstIndex(where: { $0.edit == nil }) else { return steps }
         let sentinels = copies.sentinels.filter { $0.master == master.name }
-        let canElect = Election(replacing: master, among: recovery.members, in: examination) != nil
+        let canElect = Election(replacing: master, in: examination) != nil
         let margin = canElect ? EncodedAsMilliseconds(wrappedValue: Election.startTime) : nil
-        let announcements = sentinels.map { examination.announcement(of: [master.name], by: $0) }
+        let announcements = sentinels.map { deployment.announcement(of: [master.name], by: $0) }
         steps[index].guards =
             copies.attachedReplicas(of: master.name).compactMap(\.unchangedReplica) + announcements
             + sentinels.map { Condition($0.node, kind: .postponesFailover(group: $0.group, margin: margin)) }
@@ -133,28 +134,26 @@ struct ReplicationRecovery {
     /// Why Sentinels that don't list a replica can't be made to monitor it; nil if they list it, or can.
     func objection(toMonitoring name: NodeName, replacing master: NodeName) -> RecoveryObjection? {
         let sentinels = copies.sentinels.filter { $0.master == master }
-        guard let sentinel = sentinels.first, let replica = examination.member(name),
+        guard let sentinel = sentinels.first, let replica = deployment.running(name),
             !sentinels.contains(where: { $0.members.contains(name) })
         else { return nil }
-        let hasScripts = sentinels.compactMap(examination.entry).contains {
-            $0.text("notification-script") != nil || $0.text("client-reconfig-script") != nil
-        }
+        let hasScripts = sentinels.compactMap(deployment.group).contains(where: \.master.hasScripts)
         guard hasScripts || examination.requiresPassword(replica) && examination.acceptedPassword(at: [replica]) == nil
         else { return nil }
-        let address = examination.peerAddress(of: replica, for: sentinel.node, purpose: .replication)
+        let address = deployment.peerAddress(of: replica, for: sentinel.node, purpose: .replication)
         return .unlistedBySentinels(name, group: sentinel.group, address: address)
     }
 
-    private func runningReplicas(of master: NodeName) -> [NodeSample] {
-        examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
+    private func runningReplicas(of master: NodeName) -> [Server] {
+        deployment.servers.filter { $0.isReplica && copies[$0.name].master == master }
     }
 
     /// The replica with the newest data; of several, the one that a Sentinel would promote.
-    private func successor(of master: NodeName) -> NodeSample? {
+    private func successor(of master: NodeName) -> Server? {
         let replicas = runningReplicas(of: master)
         let candidates = copies.sentinels.filter { $0.master == master }.map(\.candidate)
-        return candidates.first { isBest($0, among: replicas) }.flatMap(examination.member)
-            ?? examination.successor(among: replicas, chosen: chosen)
+        return candidates.first { isBest($0, among: replicas) }.flatMap(deployment.running)
+            ?? deployment.successor(among: replicas, chosen: chosen)
     }
 
     /// Makes the best replica of a master that is down the new master, and points the others at it.
@@ -180,18 +179,18 @@ struct ReplicationRecovery {
             step.verification.recheckDelay = .milliseconds(1500)
             let rest = follow(best, nodes: replicas)
             var steps = [step] + rest.filter { !$0.action.rewritesFile }
-            steps[steps.count - 1].verification.checks.append(examination.endOfFailover(at: sentinel))
+            steps[steps.count - 1].verification.checks.append(deployment.endOfFailover(at: sentinel))
             result.steps += steps + rest.filter(\.action.rewritesFile)
         } else {
             result += promoteDirectly(best, replacing: master, sentinels: sentinels)
         }
         // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
-        result.steps[result.steps.count - 1].verification.checks += sentinels.map(examination.endOfFailover)
+        result.steps[result.steps.count - 1].verification.checks += sentinels.map(deployment.endOfFailover)
         return result
     }
 
     /// Promotes a replica that no Sentinel would choose, and then has the Sentinels switch.
-    private func promoteDirectly(_ best: NodeSample, replacing master: NodeName, sentinels: [Copies.Sentinel])
+    private func promoteDirectly(_ best: Server, replacing master: NodeName, sentinels: [Copies.Sentinel])
         -> ProcedureResult
     {
         let replicas = runningReplicas(of: master)
@@ -244,11 +243,11 @@ struct ReplicationRecovery {
     }
 
     /// Points Sentinels that list no replica at the new master, and restores the settings that SENTINEL REMOVE drops.
-    private func monitor(_ master: NodeSample, with sentinels: [Copies.Sentinel]) -> [RepairStep] {
+    private func monitor(_ master: Server, with sentinels: [Copies.Sentinel]) -> [RepairStep] {
         sentinels.flatMap { sentinel -> [RepairStep] in
-            guard let entry = examination.entry(of: sentinel), let quorum = entry.integer("quorum") else { return [] }
+            guard let entry = deployment.group(of: sentinel)?.master, let quorum = entry.quorum else { return [] }
             let group = sentinel.group
-            let address = examination.peerAddress(of: master, for: sentinel.node, purpose: .replication)
+            let address = deployment.peerAddress(of: master, for: sentinel.node, purpose: .replication)
             var actions: [Action] = [
                 .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
             ]
@@ -256,32 +255,30 @@ struct ReplicationRecovery {
                 // Before 7.0, a Sentinel authenticates only when it connects.
                 actions += [.sentinelSet(group: group, name: "auth-pass", password), .sentinelReset(group: group)]
             }
-            actions += ["down-after-milliseconds", "failover-timeout", "parallel-syncs"].compactMap { name in
-                entry.text(name).map { .sentinelSet(group: group, name: name, .text($0)) }
-            }
+            actions += entry.failoverOptions.map { .sentinelSet(group: group, name: $0.name, .text($0.value)) }
             let title = "monitor \(master.name) with the same settings, because the Sentinel has no replica to promote"
             return actions.map { Recovery.step(on: sentinel.node, title: title, action: $0) }
         }
     }
 
     /// A running master that has inherited the replica's replication ID, and so has already been promoted.
-    private func promotedPeer(of replica: NodeSample) -> NodeSample? {
-        examination.servers.first {
+    private func promotedPeer(of replica: Server) -> Server? {
+        deployment.servers.first {
             !$0.isReplica
                 && ($0.sharesReplicationID(with: replica)
-                    || $0.info?["master_replid"] == replica.info?["master_replid"])
+                    || $0.replicationID == replica.replicationID)
         }
     }
 
     /// Empty servers that were named as targets, and have neither a master nor replicas.
-    private var newServers: [NodeSample] {
-        examination.servers.filter {
+    private var newServers: [Server] {
+        deployment.servers.filter {
             !recovery.lost.isEmpty && $0.isSeed && !$0.isReplica && copies[$0.name].isEmpty
-                && $0.info?["connected_slaves"] == "0"
+                && $0.connectedReplicaCount == 0
         }
     }
 
-    private func isBest(_ candidate: NodeName?, among replicas: [NodeSample]) -> Bool {
+    private func isBest(_ candidate: NodeName?, among replicas: [Server]) -> Bool {
         guard let candidate, replicas.contains(where: { $0.name == candidate }) else { return false }
         if replicas.contains(where: { chosen.contains($0.name) }) { return chosen.contains(candidate) }
         return replicas.allSatisfy {
@@ -296,17 +293,17 @@ struct ReplicationRecovery {
             title: "fail over from \(sentinel.master)",
             action: .sentinelFailover(sentinel.group)
         )
-        step.verification.checks = all.map { examination.announcement(of: replicas, by: $0) }
+        step.verification.checks = all.map { deployment.announcement(of: replicas, by: $0) }
         return step
     }
 
-    private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
+    private func follow(_ master: Server, nodes: [Server]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
-            let address = examination.peerAddress(of: master, for: node.name, purpose: .replication)
+            let address = deployment.peerAddress(of: master, for: node.name, purpose: .replication)
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // A wrong password may have disconnected the replica, and must not stop the recovery.
             if node.replicationUser == nil, let password = examination.acceptedPassword(at: [master]),
-                examination.authentication?.isRefused(node.name, by: master.name) == true
+                deployment.authentication.isRefused(node.name, by: master.name)
             {
                 step.precedingActions = [.set("masterauth", password.shown(as: "masterauth"))]
                 step.title += ", with its password as masterauth"
@@ -317,17 +314,17 @@ struct ReplicationRecovery {
         }
     }
 
-    private func setPriority(_ value: String, of node: NodeSample, title: String) -> RepairStep {
+    private func setPriority(_ value: String, of node: Server, title: String) -> RepairStep {
         Recovery.step(on: node.name, title: title, action: .set("replica-priority", .text(value)))
     }
 
     /// Rewrites the config file, so that a restart does not restore the old role.
-    private func persistRole(of node: NodeSample) -> [RepairStep] {
+    private func persistRole(of node: Server) -> [RepairStep] {
         [Recovery.step(on: node.name, title: "persist the new role", action: .rewriteConfig, risk: .safe)]
     }
 
-    private func markDataLoss(of master: NodeName, ifEmpty replica: NodeSample, in step: inout RepairStep) {
-        guard examination.hasNoCopy(replica) else { return }
+    private func markDataLoss(of master: NodeName, ifEmpty replica: Server, in step: inout RepairStep) {
+        guard deployment.hasNoCopy(replica) else { return }
         step.risk = .destructive
         step.impact.warning = language.localized(
             "no replica has the data of \(master), so the new master will start empty"
@@ -342,8 +339,4 @@ struct ReplicationRecovery {
             """
         )
     }
-}
-
-extension NodeSample {
-    fileprivate var isReplica: Bool { info?.role == .replica }
 }

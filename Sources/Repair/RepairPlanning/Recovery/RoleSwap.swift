@@ -1,13 +1,13 @@
 import ClusterModel
 import ConfigFiles
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import Rules
-import Samples
 
 /// Syncs a master from its replica, then restores the roles, because clients know only the master's address.
 ///
@@ -17,14 +17,15 @@ struct RoleSwap {
     static let readOnlyTitle = "reject client writes while the server is a replica, because a sync would discard them"
     private static let syncTimeout: Duration = .seconds(120)
 
-    private let replica: NodeSample
+    private let replica: Server
     private let master: NodeName
     private let finding: Finding
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
 
     /// Nil unless the replica is running.
     init?(replica: NodeName, master: NodeName, for finding: Finding, in examination: Examination) {
-        guard let running = examination.member(replica) else { return nil }
+        guard let running = examination.deployment.running(replica) else { return nil }
         self.replica = running
         self.master = master
         self.finding = finding
@@ -34,23 +35,23 @@ struct RoleSwap {
     /// Whether the servers have the commands for a swap, and a stopped master can sync from its replica.
     static func isPossible(between master: NodeName, and replica: NodeName, in examination: Examination) -> Bool {
         let hosts = examination.hosts
-        guard examination.isOutsideCluster else { return true }
-        if LinkCheck(state: ClusterState(examination)).refusal(ofSyncFrom: replica, to: master) != nil { return false }
+        guard examination.deployment.isOutsideCluster else { return true }
+        if !Gate(examination).canSync(master, from: replica) { return false }
         if hosts.renamedCommands(of: replica).contains(where: ["replicaof", "failover"].contains) { return false }
-        guard let running = examination.member(replica), running.authRequired == true else { return true }
-        return running.config != nil || hosts.config(ofStopped: master)?.hasMasterPassword == true
+        guard let running = examination.deployment.running(replica), running.authRequired == true else { return true }
+        return running.hasSettings || hosts.config(ofStopped: master)?.hasMasterPassword == true
     }
 
     /// The steps that make a running master a replica of its own replica.
     var demotion: [RepairStep] {
-        let address = examination.peerAddress(of: replica, for: master, purpose: .replication)
+        let address = deployment.peerAddress(of: replica, for: master, purpose: .replication)
         var follow = step(
             on: master,
             title: "stop accepting writes, and sync from \(replica.name)",
             action: .replicaOf(address)
         )
-        follow.guards = [examination.copies[replica.name].unchangedReplica].compactMap(\.self)
-        guard let running = examination.member(master), running.config?["replica-read-only"]?.text == "no" else {
+        follow.guards = [deployment.copies[replica.name].unchangedReplica].compactMap(\.self)
+        guard let running = deployment.running(master), running["replica-read-only"] == "no" else {
             return [follow]
         }
         return [
@@ -60,12 +61,12 @@ struct RoleSwap {
 
     /// - Parameter startup: the steps that start a stopped master as a replica; empty if the master is running.
     func plan(starting startup: [RepairStep] = []) -> ProcedureResult {
-        let copies = examination.copies
+        let copies = deployment.copies
         let directReplica = copies.chain(from: replica.name).last { copies[$0].master == master }
-        let used = examination.member(directReplica).flatMap { direct in
-            direct.masterAddress.map { examination.peerAddress($0, usedBy: direct, for: replica.name) }
+        let used = deployment.running(directReplica).flatMap { direct in
+            direct.masterAddress.map { deployment.peerAddress($0, usedBy: direct, for: replica.name) }
         }
-        guard let address = used ?? examination.peerAddress(ofMaster: master, for: replica.name) else {
+        guard let address = used ?? deployment.peerAddress(ofMaster: master, for: replica.name) else {
             return ProcedureResult()
         }
         let isNewest = copies[replica.name].containment(of: copies[master]) >= .superseded
@@ -81,7 +82,7 @@ struct RoleSwap {
             Condition(replica.name, kind: .syncEnded(host: address.host, port: address.port)),
         ]
         steps[steps.count - 1].verification.timeout = Self.syncTimeout
-        let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+        let version = replica.versionNumber
         guard version >= 60_200 else {
             steps += [master, replica.name].map { step(on: $0, title: "persist the roles", action: .rewriteConfig) }
             return ProcedureResult(
@@ -104,18 +105,18 @@ struct RoleSwap {
             steps.append(Startup.restoreMasterRole(of: master, in: file))
         }
         // FAILOVER makes the replica a direct one, and gives it an IP address where it may have had a host name.
-        let upstream = examination.copies[examination.copies[replica.name].master ?? master]
+        let upstream = deployment.copies[deployment.copies[replica.name].master ?? master]
         if let former = replica.masterAddress,
             upstream.node == master ? !former.hostIsAddress : upstream.process?.linkIsUp == true
         {
-            let original = examination.peerAddress(former, usedBy: replica, for: replica.name)
+            let original = deployment.peerAddress(former, usedBy: replica, for: replica.name)
             var follow = step(on: replica.name, title: "restore the original replicaof", action: .replicaOf(original))
             follow.precedingActions = credentialChanges(of: replica.name, for: upstream.node)
             follow.verification.checks = [Condition(replica.name, kind: .linkUp)]
             follow.verification.timeout = Self.syncTimeout
             steps += [follow].dispensable
         }
-        guard replica.config != nil else { return steps }
+        guard replica.hasSettings else { return steps }
         return steps + [step(on: replica.name, title: "persist the change", action: .rewriteConfig)]
     }
 
@@ -126,16 +127,16 @@ struct RoleSwap {
     }
 
     private func credentialChanges(of node: NodeName, for source: NodeName) -> [Action] {
-        let isStopped = examination.member(node) == nil
+        let isStopped = deployment.running(node) == nil
         // A master often has no credentials of its own, so it gets those that its replica would accept from itself.
-        if isStopped, examination.authentication?.isRefused(source, by: source) == false,
+        if isStopped, deployment.authentication.isRefused(source, by: source) == false,
             examination.vault[source, "masterauth"]?.isEmpty == false
         {
             let user = replica.replicationUser.map { Action.set("masteruser", .text($0)) }
             let password = CommandWord.secret(node: source, name: "masterauth", shown: "masterauth")
             return [user, .set("masterauth", password)].compactMap(\.self)
         }
-        guard isStopped || replica.replicationUser == nil, let server = examination.member(source),
+        guard isStopped || replica.replicationUser == nil, let server = deployment.running(source),
             let password = examination.acceptedPassword(at: [server])
         else { return [] }
         let sendsNoPassword =
@@ -148,10 +149,10 @@ struct RoleSwap {
 
     /// Each server must authenticate to the other, and granting access is the operator's choice.
     private func requiringAccess(_ steps: [RepairStep], grantsAt index: Int) -> ProcedureResult {
-        let logins = examination.authentication
+        let logins = deployment.authentication
         let language = finding.rule.language
-        let refused = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
-        let users = Set(refused.compactMap { examination.member($0.0)?.replicationUser }).sorted()
+        let refused = [(replica.name, master), (master, replica.name)].filter { logins.isRefused($0, by: $1) }
+        let users = Set(refused.compactMap { deployment.running($0.0)?.replicationUser }).sorted()
         guard !users.isEmpty else { return ProcedureResult(steps: steps) }
         let grants = users.flatMap { GrantReplication.steps(for: $0, finding: finding, in: examination) }
         let list = users.joined(separator: ", ")
@@ -177,12 +178,5 @@ struct RoleSwap {
 
     private func step(on node: NodeName, title: String, action: Action) -> RepairStep {
         RepairStep(finding, on: node, title: title, action: action)
-    }
-}
-
-extension NodeSample {
-    /// The address that the node replicates from.
-    var masterAddress: Endpoint? {
-        info?["master_host"].flatMap { host in info?.integer("master_port").map { Endpoint(host: host, port: $0) } }
     }
 }

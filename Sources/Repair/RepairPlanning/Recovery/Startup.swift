@@ -1,12 +1,12 @@
 import ClusterModel
 import ConfigFiles
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import RuleFormat
-import Samples
 
 /// Whether rcdoctor can start a stopped server.
 ///
@@ -28,13 +28,13 @@ enum Startup {
     ///   - successor: the replica that the plan promotes in place of this master.
     ///   - ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
     init(of node: NodeName, replacedBy successor: NodeName? = nil, ignoresFindings: Bool, in examination: Examination) {
-        let master = successor ?? examination.copies[node].master
+        let master = successor ?? examination.deployment.copies[node].master
         let loss = examination.diagnosis.blockers.first {
             $0.blocks(.start) && $0.nodes.contains(node) && $0.isAboutLoading
         }
         if let obstacle = ignoresFindings ? loss : Self.obstacle(toStarting: node, in: examination) {
             self = .blocked(obstacle)
-        } else if let server = Self.startCommand(of: node, in: examination, copies: examination.copies) {
+        } else if let server = Self.startCommand(of: node, in: examination, copies: examination.deployment.copies) {
             let edits = Self.roleEdits(of: node, following: master, in: examination)
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
@@ -69,14 +69,14 @@ enum Startup {
         if hosts.canAccessHost(of: node) {
             return .manual(.unknownConfigFile(node), correction: correction)
         }
-        guard examination.sample.commandLine.hasRemoteShell || node.endpoint?.isOnlyLocal == true else {
+        guard examination.commandLine.hasRemoteShell || node.endpoint?.isOnlyLocal == true else {
             return .needsShell
         }
         return .manual(.noHostAccess, correction: correction)
     }
 
     private static func objection(
-        to server: ServerStart,
+        to server: StartCommand,
         of node: NodeName,
         isReplica: Bool,
         in examination: Examination
@@ -89,12 +89,12 @@ enum Startup {
         let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
         guard server.unit == nil, !lacking.isEmpty else { return nil }
         // An AOF that was switched off is out of date, which does not matter if a sync replaces it.
-        if lacking == ["appendonly"], isReplica, examination.copies[node].files.readsAOF { return nil }
+        if lacking == ["appendonly"], isReplica, examination.deployment.copies[node].files.readsAOF { return nil }
         return .missingSettings(node, file: server.config, names: lacking)
     }
 
     /// Why neither the binary of the other nodes nor the one with the same name in PATH may be started.
-    static func objection(toBinaryOf server: ServerStart, for node: NodeName, in examination: Examination)
+    static func objection(toBinaryOf server: StartCommand, for node: NodeName, in examination: Examination)
         -> StartupObstacle?
     {
         guard server.unit == nil else { return nil }
@@ -105,7 +105,7 @@ enum Startup {
 
     /// The config file that decides the server's role; nil for a Sentinel, and in cluster mode.
     private static func roleConfig(of node: NodeName, in examination: Examination) -> ConfigSample? {
-        guard examination.isOutsideCluster, !examination.isSentinel(node) else { return nil }
+        guard examination.deployment.isOutsideCluster, !examination.deployment.isSentinel(node) else { return nil }
         return examination.hosts.config(ofStopped: node)
     }
 
@@ -117,7 +117,7 @@ enum Startup {
         if needsEdit, !isOwnFile || config.clusterEnabled == nil {
             return .partialConfig(node, file: config.file)
         }
-        guard examination.copies[node].master == nil else { return nil }
+        guard examination.deployment.copies[node].master == nil else { return nil }
         if let other = otherName(of: node, in: examination) {
             return .duplicateTarget(node, other: other)
         }
@@ -128,8 +128,9 @@ enum Startup {
     private static func objection(toSecondMaster node: NodeName, file: String?, in examination: Examination)
         -> StartupObstacle?
     {
-        let copies = examination.copies
-        guard examination.isOutsideCluster, !examination.isSentinel(node), copies[node].master == nil else {
+        let deployment = examination.deployment
+        let copies = deployment.copies
+        guard deployment.isOutsideCluster, !deployment.isSentinel(node), copies[node].master == nil else {
             return nil
         }
         return copies.rival(of: node).map { .secondMaster(node, rival: $0.node, file: file) }
@@ -137,7 +138,7 @@ enum Startup {
 
     /// The address under which replicas know the same stopped server, for example its IP address instead of its name.
     private static func otherName(of node: NodeName, in examination: Examination) -> NodeName? {
-        let copies = examination.copies
+        let copies = examination.deployment.copies
         guard copies.attachedReplicas(of: node).isEmpty, let own = examination.hosts.stoppedServer(named: node) else {
             return nil
         }
@@ -152,7 +153,7 @@ enum Startup {
         -> [RepairStep]
     {
         guard let config = roleConfig(of: node, in: examination) else { return [] }
-        let copies = examination.copies
+        let copies = examination.deployment.copies
         guard let master else {
             return config.master == nil ? [] : [restoreMasterRole(of: node, in: config.file)]
         }
@@ -162,7 +163,7 @@ enum Startup {
         {
             return []
         }
-        guard let address = examination.peerAddress(ofMaster: master, for: node) else { return [] }
+        guard let address = examination.deployment.peerAddress(ofMaster: master, for: node) else { return [] }
         var edits: [RepairStep] = []
         if config.master == nil, config.text("replica-read-only")?.lowercased() == "no" {
             let change = FileStep.Edit.set(name: "replica-read-only", value: "yes")
@@ -175,7 +176,7 @@ enum Startup {
 
     /// What a person must edit before starting a server; nil if its config file has the right role.
     static func roleCorrection(for node: NodeName, in examination: Examination) -> GateRefusal? {
-        roleEdits(of: node, following: examination.copies[node].master, in: examination).last?.edit.map {
+        roleEdits(of: node, following: examination.deployment.copies[node].master, in: examination).last?.edit.map {
             .wrongSavedRole(node, correction: $0)
         }
     }
@@ -193,7 +194,7 @@ enum Startup {
 
     // MARK: - The command
 
-    private static func steps(_ server: ServerStart, on node: NodeName) -> [RepairStep] {
+    private static func steps(_ server: StartCommand, on node: NodeName) -> [RepairStep] {
         let isBinaryKnown = server.unit != nil || server.executable.contains("/")
         let manner = isBinaryKnown ? "the same way as before" : "with the \(server.executable) in PATH"
         var step = Recovery.step(on: node, title: "start the server \(manner)", action: .onHost(.start(server)))
@@ -211,14 +212,14 @@ enum Startup {
         // The server may never have been scanned, but its peers show whether it needs a password.
         let peers =
             isSentinel
-            ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
-            : examination.servers.map(examination.requiresPassword)
+            ? examination.deployment.queried.filter(\.isSentinel).compactMap(\.authRequired)
+            : examination.deployment.servers.map(examination.requiresPassword)
         let isLocked = !peers.isEmpty && !peers.contains(false)
         return isLocked && examination.hosts.stoppedServer(named: node)?.hasPassword == false ? ["requirepass"] : []
     }
 
     /// How a stopped node is started, if that is known.
-    static func startCommand(of node: NodeName, in examination: Examination, copies: Copies) -> ServerStart? {
+    static func startCommand(of node: NodeName, in examination: Examination, copies: Copies) -> StartCommand? {
         guard let server = examination.hosts.stoppedServer(named: node), let config = server.configFile,
             let directory = server.startDirectory
         else { return nil }
@@ -226,7 +227,7 @@ enum Startup {
         let unit = server.unitState == nil ? nil : server.unit
         let copy = copies[node]
         let isSkipped = [.rdb, .aof].contains(copy.place) && (copy.place == .aof) != copy.files.readsAOF
-        return ServerStart(
+        return StartCommand(
             unit: unit,
             executable: server.executable ?? (config.contains("valkey") ? "valkey-server" : "redis-server"),
             version: server.version,
@@ -235,7 +236,7 @@ enum Startup {
             user: server.user,
             log: server.logFile,
             appendonly: isSkipped && unit == nil ? copy.place == .aof : nil,
-            isSentinel: examination.isSentinel(node) ? true : nil
+            isSentinel: examination.deployment.isSentinel(node) ? true : nil
         )
     }
 }

@@ -1,4 +1,5 @@
 package import ClusterModel
+package import Gate
 package import Localization
 
 /// A change of the servers that invalidates what the operator has confirmed.

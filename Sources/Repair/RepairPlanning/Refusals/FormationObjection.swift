@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import Localization
 
 /// Why the targets can't be formed into a cluster.

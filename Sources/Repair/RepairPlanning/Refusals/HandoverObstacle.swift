@@ -1,13 +1,14 @@
 import ClusterModel
 import Diagnosis
+import Gate
 import Localization
 
 /// Why a master can't hand its role over.
 enum HandoverObstacle: Refusal {
     case noReplica(master: NodeName)
-    case noEligibleReplica(master: NodeName, obstacles: [PromotionObstacle])
+    case noEligibleReplica(master: NodeName, obstacles: [GateRefusal])
     /// A Sentinel may choose a replica that must not be promoted.
-    case unfitCandidate(PromotionObstacle)
+    case unfitCandidate(GateRefusal)
     case unclearReplica(names: [String], serverCount: Int)
     case notReplica(NodeName)
     case sameShard(NodeName, NodeName)
@@ -54,45 +55,6 @@ enum HandoverObstacle: Refusal {
                 \(language.names(rivals)).\nRun this command again with --wait 30s.
                 """
             )
-        }
-    }
-}
-
-/// Why a replica can't replace its running master.
-enum PromotionObstacle: Refusal {
-    case managed(service: String)
-    case noFailoverCommand
-    case forbiddenBySetting(NodeName, setting: String)
-    case ownKeys(NodeName)
-    case receiver(ReceiverObjection)
-    case drained(NodeName)
-    case unfinishedAOF(NodeName)
-    case mayLoseData(Gate.Verdict)
-    case authentication(AuthenticationRefusal)
-    case service(ServiceObstacle)
-
-    func text(in language: Language) -> String {
-        switch self {
-        case .managed(let service):
-            language.localized("\(service) manages the roles of these nodes.")
-        case .noFailoverCommand:
-            language.localized("A planned failover without cluster mode requires version 6.2 or later.")
-        case .forbiddenBySetting(let replica, let setting):
-            language.localized("The replica \(replica) is configured with \(setting).")
-        case .ownKeys(let replica):
-            language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
-        case .receiver(let objection):
-            objection.text(in: language)
-        case .drained(let replica):
-            language.localized("The replica \(replica) is being drained, too.")
-        case .unfinishedAOF(let node):
-            SettingObstacle.unfinishedAOF(node).text(in: language)
-        case .mayLoseData(let verdict):
-            verdict.warning(in: language)
-        case .authentication(let refusal):
-            refusal.text(in: language)
-        case .service(let obstacle):
-            obstacle.text(in: language)
         }
     }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import Localization
 
 /// Why a password can't be added or retired, or why that change can't be undone.

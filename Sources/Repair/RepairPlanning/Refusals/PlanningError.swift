@@ -1,3 +1,4 @@
+package import Gate
 package import Localization
 
 /// Why a requested recovery, handover, password change or upgrade can't be planned.

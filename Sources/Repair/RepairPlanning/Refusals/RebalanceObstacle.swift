@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import Localization
 import Rules
 
@@ -10,8 +11,6 @@ enum RebalanceObstacle: Refusal, Equatable {
     case targetRemoved(other: NodeName?)
     case noMasterLeft
     case silentMembers([String])
-    case disputedSlots(SlotSet)
-    case otherMigration(NodeName)
     case strayKeys(NodeName)
     case unmeasuredKeys(NodeName)
     case hostTooSmall(NodeName, needed: Int, free: Int)
@@ -38,12 +37,6 @@ enum RebalanceObstacle: Refusal, Equatable {
                 rcdoctor could not examine \(language.names(names)). Start a node that is stopped, or remove a \
                 permanently lost one with rcdoctor fix --gone.
                 """
-            )
-        case .disputedSlots(let slots):
-            language.localized("Several masters claim these slots: \(slots.shortened). Run rcdoctor fix first.")
-        case .otherMigration(let node):
-            language.localized(
-                "A slot migration on \(node) has not finished. Wait for it, or run rcdoctor fix if it was interrupted."
             )
         case .strayKeys(let node):
             language.localized(

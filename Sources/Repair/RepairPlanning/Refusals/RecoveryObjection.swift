@@ -1,5 +1,7 @@
 import ClusterModel
-import Localization
+import Deployment
+import Gate
+package import Localization
 
 /// Why the members that were declared lost can't be replaced.
 enum RecoveryObjection: Refusal, Equatable {
@@ -81,13 +83,23 @@ enum RecoveryObjection: Refusal, Equatable {
     }
 }
 
-/// Why a member can't be declared lost.
-enum SignOfLife: Refusal, Equatable {
-    case responds
-    case inContact(peer: NodeName)
-    case process
+/// Why a recovery must not ignore the members that were not examined.
+enum UnexaminedRisk: Refusal, Equatable {
+    case lastDataset
+    case partition
 
     func text(in language: Language) -> String {
+        switch self {
+        case .lastDataset:
+            language.localized("it may hold the only remaining data of a shard")
+        case .partition:
+            language.localized("this may be the minority side of a network partition")
+        }
+    }
+}
+
+extension SignOfLife: Refusal {
+    package func text(in language: Language) -> String {
         switch self {
         case .responds:
             language.localized("it still responds. Stop it first, or remove it from --gone.")
@@ -102,21 +114,6 @@ enum SignOfLife: Refusal, Equatable {
             language.localized(
                 "\(peer) is still in contact with it. If the node has just failed, try again in a moment."
             )
-        }
-    }
-}
-
-/// Why a recovery must not ignore the members that were not examined.
-enum UnexaminedRisk: Refusal, Equatable {
-    case lastDataset
-    case partition
-
-    func text(in language: Language) -> String {
-        switch self {
-        case .lastDataset:
-            language.localized("it may hold the only remaining data of a shard")
-        case .partition:
-            language.localized("this may be the minority side of a network partition")
         }
     }
 }

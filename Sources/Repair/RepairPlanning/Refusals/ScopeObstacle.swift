@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 import Localization
 import Platform
 
@@ -7,7 +8,6 @@ enum ScopeObstacle: Refusal {
     case outsider(NodeName)
     case severalGroups(masters: [NodeName])
     case unexaminedMembers([NodeName])
-    case unreadableCounters(any Error)
     case unknownReplica(master: NodeName)
 
     func text(in language: Language) -> String {
@@ -34,8 +34,6 @@ enum ScopeObstacle: Refusal {
                 --node-password. If you have removed it permanently, run rcdoctor scan to update the list of members.
                 """
             )
-        case .unreadableCounters(let error):
-            "The command counters can't be read: \(error)"
         case .unknownReplica(let master):
             language.localized(
                 """

@@ -1,3 +1,4 @@
+import Gate
 import Localization
 
 /// Why an undo leaves a change in place; each case has the step that would revert the change.

@@ -1,9 +1,9 @@
 package import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 package import Examination
+import Gate
 import Hosts
-import Samples
 
 /// The part of a request's goal that no finding shows once the request has begun.
 ///
@@ -41,7 +41,7 @@ package struct RepairGoal: Sendable, Hashable {
 
     /// Whether the request reads or changes a file on a host that this examination can't access.
     package func needsRemoteShell(in examination: Examination) -> Bool {
-        let needsConsent = !examination.sample.commandLine.rewritesUnreadFiles
+        let needsConsent = !examination.commandLine.rewritesUnreadFiles
         return recorded.map(\.step).contains { step in
             let usesFiles =
                 step.hostOperation != nil || step.parameters.fileRewrite.map { $0.wasRead || needsConsent } == true
@@ -107,7 +107,7 @@ package struct RepairGoal: Sendable, Hashable {
     /// Set if both sides of an earlier handover accept writes, for example after a restart with an unsaved role.
     func twoMasters(in examination: Examination) -> UnmetGoal? {
         func isWritable(_ node: NodeName) -> Bool {
-            examination.member(node).map { $0.info?.role == .master && WriteFence(on: $0) == nil } == true
+            examination.deployment.running(node).map { $0.isMaster && WriteFence(on: $0) == nil } == true
         }
         for handover in handovers where isWritable(handover.former) {
             if let successor = handover.successors.first(where: isWritable) {
@@ -119,7 +119,7 @@ package struct RepairGoal: Sendable, Hashable {
 
     /// The next steps towards making ``master`` the master again; nil if there are none now.
     private func handBack(in examination: Examination) -> [RepairStep]? {
-        guard let master, examination.member(master)?.info?.role == .replica else { return nil }
+        guard let master, examination.deployment.running(master)?.isReplica == true else { return nil }
         let loop = examination.diagnosis.unfilteredFindings.first {
             $0.usesProcedure(named: ChooseMaster.name) && $0.nodes.contains(master)
         }
@@ -147,7 +147,7 @@ package struct RepairGoal: Sendable, Hashable {
     func pendingSaves(in examination: Examination) -> [RepairStep] {
         let receivers = Set(recorded.filter(\.mayHaveRun).compactMap(\.step.move?.target.node))
         return unfinished.map(\.step).filter {
-            $0.action == .saveKeys && receivers.contains($0.node) && examination.member($0.node) != nil
+            $0.action == .saveKeys && receivers.contains($0.node) && examination.deployment.running($0.node) != nil
         }.map { .saveKeys(on: $0.node, origin: Self.origin, in: examination.language) }
     }
 
@@ -172,17 +172,18 @@ package struct RepairGoal: Sendable, Hashable {
     ///
     /// The finding of a rebalance disappears before its last migration.
     private func migrations(in examination: Examination) -> [RepairStep] {
+        let deployment = examination.deployment
         let begun = Set(recorded.filter { $0.mayHaveRun && $0.step.move != nil }.flatMap(\.step.findings))
         return unfinished.map(\.step).filter { !begun.isDisjoint(with: $0.findings) }.compactMap { step in
             guard let move = step.move, move.kind == .slots,
-                let source = examination.member(move.source.node)?.nodes?.myself,
-                let target = examination.member(move.target.node)?.nodes?.myself,
+                let source = deployment.running(move.source.node)?.view?.myself,
+                let target = deployment.running(move.target.node)?.view?.myself,
                 move.slots.subtracting(source.slots.union(target.slots)).isEmpty
             else { return nil }
             let hasOpenSlot = (source.openSlots + target.openSlots).contains { move.slots.contains($0.slot) }
             guard hasOpenSlot || !source.slots.intersection(move.slots).isEmpty else { return nil }
             var migration = goalStep(like: step)
-            migration.verification.checks = step.verification.checks.filter { examination.member($0.node) != nil }
+            migration.verification.checks = step.verification.checks.filter { deployment.running($0.node) != nil }
             return migration
         }
     }
@@ -190,10 +191,10 @@ package struct RepairGoal: Sendable, Hashable {
     /// The groups that a Sentinel was told to remove, in order to monitor them at another address.
     private func monitoredGroups(in examination: Examination) -> [RepairStep] {
         unfinished.map(\.step).compactMap { step in
-            guard let sentinel = examination.member(step.node)?.sentinel else { return nil }
+            guard let sentinel = examination.deployment.running(step.node), sentinel.isSentinel else { return nil }
             let removed = begunSteps(sharingFindingWith: step).filter { $0.node == step.node }.map(\.action)
             switch step.action {
-            case .sentinelMonitor(let group, _, _) where sentinel.masters.contains { $0.line.text("name") == group }:
+            case .sentinelMonitor(let group, _, _) where sentinel.monitoredGroups.contains { $0.master.name == group }:
                 return nil
             case .sentinelMonitor(let group, _, _), .sentinelSet(let group, _, _), .sentinelReset(let group):
                 return removed.contains(.sentinelRemove(group: group)) ? goalStep(like: step) : nil
@@ -205,7 +206,7 @@ package struct RepairGoal: Sendable, Hashable {
     /// The settings that still have a value which the repair needed only for a while.
     private func restoredSettings(in examination: Examination) -> [RepairStep] {
         unfinished.map(\.step).compactMap { step in
-            guard let name = step.setting, let running = examination.member(step.node)?.config?[name]?.text else {
+            guard let name = step.setting, let running = examination.deployment.running(step.node)?[name] else {
                 return nil
             }
             let temporary = Action.set(name, .text(running))
@@ -219,8 +220,8 @@ package struct RepairGoal: Sendable, Hashable {
     /// The edits of config files that a Sentinel handover has moved into backups.
     private func pendingEdits(in examination: Examination) -> [RepairStep] {
         // Until the failover has ended, a Sentinel may rewrite the files again.
-        let guards = examination.copies.sentinels.map(\.runsNoFailover)
-        guard examination.fencedServer == nil, examination.replacedMasters.isEmpty else { return [] }
+        let guards = examination.deployment.copies.sentinels.map(\.runsNoFailover)
+        guard examination.fencedServer == nil, examination.deployment.replacedMasters.isEmpty else { return [] }
         return recorded.filter { $0.progress != .verified }.flatMap { entry -> [RepairStep] in
             let files = entry.step.parameters.handover?.editedFiles ?? [:]
             return files.sorted { $0.key < $1.key }.compactMap { node, path in
@@ -239,15 +240,17 @@ package struct RepairGoal: Sendable, Hashable {
     private func savedFiles(in examination: Examination) -> [RepairStep] {
         unfinished.map(\.step).compactMap { step in
             // The removal of a fence saves the file.
-            guard let server = examination.member(step.node), WriteFence(on: server) == nil else { return nil }
+            guard let server = examination.deployment.running(step.node), WriteFence(on: server) == nil else {
+                return nil
+            }
             let hasChanged = begunSteps(sharingFindingWith: step).contains {
                 $0.node == step.node || $0.action.scope.contains(.roles)
             }
             guard hasChanged else { return nil }
             if step.action.rewritesFile { return isSaved(step, in: examination) ? nil : goalStep(like: step) }
-            guard step.edit?.edit == .startAsMaster, server.info?.role == .master else { return nil }
+            guard step.edit?.edit == .startAsMaster, server.isMaster else { return nil }
             if examination.hosts.canAccessHost(of: step.node) {
-                return SavedRoles(examination).isSaved(step.node) ? nil : goalStep(like: step)
+                return SavedRoles(examination.deployment).isSaved(step.node) ? nil : goalStep(like: step)
             }
             var rewrite = goalStep(.rewriteConfig, on: step.node, title: step.title)
             rewrite.parameters.fileRewrite = FileRewrite(changes: [.role])
@@ -257,12 +260,12 @@ package struct RepairGoal: Sendable, Hashable {
 
     /// Whether the file is known to have the entries that a save was planned for.
     private func isSaved(_ save: RepairStep, in examination: Examination) -> Bool {
-        let files = ConfigEdits(examination.store, language: examination.language)
+        let files = examination.deployment.files
         guard let entries = save.parameters.fileRewrite?.changes, !entries.isEmpty, !entries.contains(.role) else {
             return false
         }
-        return files.hasReadFile(of: save.node, for: save.action)
-            && files.hasPersisted(entries, on: save.node, for: save.action)
+        return files.hasReadFile(of: save.node, for: save.action.savedFile)
+            && files.hasPersisted(entries, on: save.node, for: save.action.savedFile)
     }
 
     // MARK: - The earlier steps

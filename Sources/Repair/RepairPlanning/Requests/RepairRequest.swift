@@ -1,7 +1,7 @@
 package import ClusterModel
+import Deployment
 package import Examination
 import Localization
-package import Samples
 
 /// What the operator has asked for, independent of the steps that achieve it.
 ///
@@ -61,9 +61,9 @@ package struct RepairRequest: Sendable, Hashable {
         var names = lost.names
         var promoted = lost.promoted ?? []
         if goal.hasBegun {
-            let members = Member.all(in: examination)
+            let members = Member.all(in: examination.deployment)
             names.removeAll { name in !members.contains { $0.matches(name: name) } }
-            promoted.removeAll { examination.member($0)?.info?.role == .master }
+            promoted.removeAll { examination.deployment.running($0)?.isMaster == true }
         }
         var plan =
             names.isEmpty
@@ -78,8 +78,8 @@ package struct RepairRequest: Sendable, Hashable {
     ///
     /// For a repair, this covers only its ``goal``, because the findings show the rest.
     package func unmetGoal(in examination: Examination) -> UnmetGoal? {
-        if let master = goal.master, maintenance == nil, examination.member(master)?.info?.role != .master {
-            return examination.member(master) == nil ? .stoppedMaster(master) : .notMaster(master)
+        if let master = goal.master, maintenance == nil, examination.deployment.running(master)?.isMaster != true {
+            return examination.deployment.running(master) == nil ? .stoppedMaster(master) : .notMaster(master)
         }
         if let rivals = goal.twoMasters(in: examination) { return rivals }
         if let roles = maintenance?.unmetRoles(in: examination) { return roles }

@@ -1,6 +1,7 @@
 import ClusterModel
+import Deployment
 import Examination
-import Samples
+import Gate
 
 /// Plans an ``UndoRequest`` from the original values and a new scan, so that a repeated undo does only what is left.
 struct UndoPlanner {
@@ -9,6 +10,7 @@ struct UndoPlanner {
 
     private let request: UndoRequest
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let files: ConfigEdits
     private var steps: [RepairStep] = []
     private var obstacles: [any Refusal] = []
@@ -41,7 +43,7 @@ struct UndoPlanner {
     private init(_ request: UndoRequest, in examination: Examination) {
         self.request = request
         self.examination = examination
-        files = ConfigEdits(examination.store, language: examination.language)
+        files = examination.deployment.files
     }
 
     /// The changes in reverse order with the saves last, and only the first change of each setting.
@@ -81,7 +83,7 @@ struct UndoPlanner {
 
     private mutating func undo(_ change: RecordedStep) {
         for var step in change.step.inverse(backupSuffix: change.backupSuffix) {
-            guard let server = examination.member(step.node) else {
+            guard let server = deployment.running(step.node) else {
                 obstacles.append(ScopeObstacle.unexaminedMembers([step.node]))
                 continue
             }
@@ -103,7 +105,7 @@ struct UndoPlanner {
 
     /// Whether the server is not in the state that the step restores; the journal decides if no scan shows that.
     private func isNeeded(_ step: RepairStep) -> Bool {
-        let server = examination.member(step.node)
+        let server = deployment.running(step.node)
         switch step.action {
         case .set(let name, let original) where !step.command.needsPassword:
             return server.flatMap { hasValue(original, of: name, on: $0) } != true
@@ -124,8 +126,8 @@ struct UndoPlanner {
     // MARK: - Settings
 
     /// Nil if the running value, or the password that the word stands for, is unknown.
-    private func hasValue(_ word: CommandWord, of name: String, on server: NodeSample) -> Bool? {
-        guard case .text(let value) = word, let running = server.config?[name]?.text else {
+    private func hasValue(_ word: CommandWord, of name: String, on server: Server) -> Bool? {
+        guard case .text(let value) = word, let running = server[name] else {
             guard let running = examination.vault[server.name, name], let wanted = examination.vault[word] else {
                 return nil
             }
@@ -138,7 +140,7 @@ struct UndoPlanner {
         _ name: String,
         by step: RepairStep,
         after change: RecordedStep,
-        on server: NodeSample
+        on server: Server
     ) {
         let values = request.reversibleChanges.compactMap { other -> CommandWord? in
             guard other.step.node == server.name, case .set(name, let value) = other.step.action else { return nil }
@@ -162,12 +164,12 @@ struct UndoPlanner {
         guard hasNewValue || !areComparable else { return obstacles.append(UndoObstacle.settingChanged(step)) }
 
         var step = step
-        if let running = server.config?[name]?.text {
+        if let running = server[name] {
             step.guards.append(Condition(step.node, kind: .config(name: name, oneOf: [.text(running)])))
         }
         steps.append(step)
         restoredEntries[step.node, default: []] += entries
-        if name != "appendonly", examination.isWritingFirstAOF(server), request.isIndivisible {
+        if name != "appendonly", deployment.files.isWritingFirstAOF(server), request.isIndivisible {
             obstacles.append(SettingObstacle.unfinishedAOF(step.node))
         }
     }
@@ -181,7 +183,7 @@ struct UndoPlanner {
             $0.step.node == node && $0.step.parameters.fileRewrite?.changes.contains(entry) == true
         }
         if wasUnedited { return false }
-        return files.differingEntries(of: node, for: .rewriteConfig).contains(entry)
+        return files.differingEntries(of: node, for: .config).contains(entry)
     }
 
     /// Adds a save, unless the files of the server have the original values already.
@@ -191,8 +193,8 @@ struct UndoPlanner {
             $0.node == step.node && !$0.action.rewritesFile && $0.ordering.passwordStage == step.ordering.passwordStage
         }
         let isSaved =
-            files.hasReadFile(of: step.node, for: step.action)
-            && files.hasPersisted(entries, on: step.node, for: step.action)
+            files.hasReadFile(of: step.node, for: step.action.savedFile)
+            && files.hasPersisted(entries, on: step.node, for: step.action.savedFile)
         guard hasChanges || isNeeded(step) && !isSaved else { return }
         var step = step
         let unedited = entries.filter { !editedEntries[step.node, default: []].contains($0) }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Gate
 
 /// The inverse of a repair, of `rcdoctor set` or of `rcdoctor password`: the servers get their original values.
 package struct UndoRequest: Sendable, Hashable, Codable {

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Gate
 package import Localization
 
 /// A difference between the servers and what the operator has requested.

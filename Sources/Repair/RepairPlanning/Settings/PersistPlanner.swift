@@ -1,19 +1,19 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
 import Facts
-import GRDB
+import Gate
 import Localization
-import Samples
 
 /// Plans `rcdoctor persist`: each server saves the settings and users that its files lack, or may lack.
 struct PersistPlanner {
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let files: ConfigEdits
 
     init(_ examination: Examination) {
         self.examination = examination
-        files = ConfigEdits(examination.store, language: examination.language)
+        files = examination.deployment.files
     }
 
     /// The steps, which have yet to pass the gate.
@@ -24,33 +24,25 @@ struct PersistPlanner {
         if let fenced = examination.fencedServer { throw PlanningError(UnmetGoal.fenced(fenced)) }
         var steps: [RepairStep] = []
         // A Sentinel saves each change by itself.
-        for node in selection.nodes where !examination.isSentinel(node) {
+        for node in selection.nodes where !deployment.isSentinel(node) {
             for server in try ChangeScope(examination, only: node).servers { steps += try saves(of: server) }
         }
         return steps
     }
 
-    private func saves(of server: NodeSample) throws(PlanningError) -> [RepairStep] {
+    private func saves(of server: Server) throws(PlanningError) -> [RepairStep] {
         let node = server.name
-        if examination.isWritingFirstAOF(server) { throw PlanningError(SettingObstacle.unfinishedAOF(node)) }
-        let changes: RuntimeChanges
-        let hasUnsavedModule: Bool
-        do {
-            let sql = "SELECT count(*) FROM startup_line WHERE node = ? AND doubt = ?"
-            let arguments: StatementArguments = [node, StartupDoubt.moduleNotInFile.rawValue]
-            changes = try examination.store.read { try RuntimeChanges(of: node, in: $0) }
-            hasUnsavedModule = try examination.store.read { try Int.fetchOne($0, sql: sql, arguments: arguments) } != 0
-        } catch {
-            throw PlanningError(RequestObstacle.unreadableScan(error))
-        }
+        if deployment.files.isWritingFirstAOF(server) { throw PlanningError(SettingObstacle.unfinishedAOF(node)) }
+        let changes = server.changes
+        let hasUnsavedModule = deployment.hasUnsavedModule(node)
         let candidates =
             [Action.rewriteConfig].filter { _ in changes.mayIncludeSettings || changes.mayIncludeRole }
             + [server.saveUsersAction].filter { _ in changes.mayIncludeUsers }
         var steps: [RepairStep] = []
         for action in candidates.withoutDuplicates {
-            let entries = files.differingEntries(of: node, for: action)
+            let entries = files.differingEntries(of: node, for: action.savedFile)
             let isSaved = entries.isEmpty && !(hasUnsavedModule && action == .rewriteConfig)
-            if isSaved, files.hasReadFile(of: node, for: action) { continue }
+            if isSaved, files.hasReadFile(of: node, for: action.savedFile) { continue }
             guard examination.canSave(by: action, on: node) else {
                 throw PlanningError(SettingObstacle.noLastingFile(node))
             }

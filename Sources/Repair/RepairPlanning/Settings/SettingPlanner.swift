@@ -1,13 +1,11 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
 import Facts
-import GRDB
+import Gate
 import HostAccess
 import Hosts
 import Localization
-import Nodes
-import Samples
 
 /// Plans `rcdoctor set` from the running and the saved values, so that a repeated run does only what is left.
 struct SettingPlanner {
@@ -15,6 +13,7 @@ struct SettingPlanner {
     let changes: [SettingChange]
     private let request: SettingRequest
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     private let files: ConfigEdits
 
     private var name: String { request.setting }
@@ -24,7 +23,7 @@ struct SettingPlanner {
     init(_ request: SettingRequest, in examination: Examination) throws(PlanningError) {
         self.request = request
         self.examination = examination
-        files = ConfigEdits(examination.store, language: examination.language)
+        files = examination.deployment.files
         changes = try Self.servers(having: request.setting, only: request.node, in: examination).compactMap {
             SettingChange(of: request.setting, on: $0, to: request.value)
         }
@@ -32,15 +31,15 @@ struct SettingPlanner {
 
     /// The servers on which `set` changes a setting; throws if it refuses every value.
     static func servers(having name: String, only node: NodeName? = nil, in examination: Examination)
-        throws(PlanningError) -> [NodeSample]
+        throws(PlanningError) -> [Server]
     {
         let servers = try ChangeScope(examination, only: node).servers
-        if name.hasPrefix("cluster-"), examination.isOutsideCluster {
+        if name.hasPrefix("cluster-"), examination.deployment.isOutsideCluster {
             throw PlanningError(SettingObstacle.noCluster(setting: name))
         }
-        let closed = servers.filter { $0.service != nil || $0.config?.settings.isEmpty != false }
+        let closed = servers.filter { $0.managedService != nil || $0.settingNames.isEmpty }
         guard closed.isEmpty else { throw PlanningError(SettingObstacle.noConfigCommand(closed.map(\.name))) }
-        let lacking = servers.filter { $0.config?[name]?.text == nil }
+        let lacking = servers.filter { $0[name] == nil }
         guard lacking.isEmpty else { throw PlanningError(SettingObstacle.missingSetting(name, lacking.map(\.name))) }
         return servers
     }
@@ -49,7 +48,9 @@ struct SettingPlanner {
     private static func requireFinishedAOF(on node: NodeName, toSave name: String, in examination: Examination)
         throws(PlanningError)
     {
-        guard name != "appendonly", let server = examination.member(node), examination.isWritingFirstAOF(server) else {
+        guard name != "appendonly", let server = examination.deployment.running(node),
+            examination.deployment.files.isWritingFirstAOF(server)
+        else {
             return
         }
         throw PlanningError(SettingObstacle.unfinishedAOF(node))
@@ -98,7 +99,7 @@ struct SettingPlanner {
         let builder = SettingSteps(origin: origin, finding: origin.label, title: title)
         // Only the server can tell whether it may replace its file, and a failure must not leave the servers unequal.
         let probes = changes.ordered.filter {
-            $0.isNeeded && examination.member($0.node).map(examination.isWritingFirstAOF) != true
+            $0.isNeeded && deployment.running($0.node).map(deployment.files.isWritingFirstAOF) != true
         }
         .map { builder.step(.rewriteConfig, on: $0.node, title: "check that the config file is writable") }
         return probes + builder.steps(for: changes)
@@ -117,20 +118,10 @@ struct SettingPlanner {
     }
 
     private func savedState(of node: NodeName) throws(PlanningError) -> SavedState {
-        let sql = """
-            SELECT c.value, nullif(c.file, c.origin) AS included FROM config AS c
-            JOIN runs_from AS r ON r.node = c.node AND r.origin = c.origin WHERE c.node = ? AND c.name IN (?, ?)
-            ORDER BY included IS NULL
-            """
         do {
-            return try examination.store.read { db in
-                let row = try Row.fetchOne(db, sql: sql, arguments: [node, names.first, names.last])
-                return SavedState(
-                    value: row?["value"],
-                    includedFile: row?["included"],
-                    isAsStarted: try !RuntimeChanges(of: node, in: db).mayIncludeSettings
-                )
-            }
+            let saved = try examination.savedValue(of: names, on: node)
+            let isAsStarted = deployment.running(node)?.changes.mayIncludeSettings == false
+            return SavedState(value: saved.value, includedFile: saved.includedFile, isAsStarted: isAsStarted)
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
@@ -139,14 +130,14 @@ struct SettingPlanner {
     private func canSave(on node: NodeName) -> Bool { examination.canSave(by: .rewriteConfig, on: node) }
 
     private func differsFromFile(_ node: NodeName) -> Bool {
-        !files.differingEntries(of: node, for: .rewriteConfig).isDisjoint(with: names.map(ConfigEntry.setting))
+        !files.differingEntries(of: node, for: .config).isDisjoint(with: names.map(ConfigEntry.setting))
     }
 
     private func mayBeUnsaved(_ change: SettingChange, saved: SavedState) -> Bool {
         let node = change.node
         guard canSave(on: node) else { return false }
         let isCompared =
-            files.hasReadFile(of: node, for: .rewriteConfig) && (saved.value != nil || SettingText.isComparable(name))
+            files.hasReadFile(of: node, for: .config) && (saved.value != nil || SettingText.isComparable(name))
         return isCompared ? differsFromFile(node) : !saved.isAsStarted
     }
 
@@ -160,7 +151,7 @@ struct SettingPlanner {
         }
         let isOnCommandLine =
             examination.hosts.containers[node]?.start.settingNames?.contains(name) == true
-            || saved.isAsStarted && differsFromFile(node) && !files.mayHaveEditedConfig(node)
+            || saved.isAsStarted && differsFromFile(node) && files.mayBeEdited(.config, of: node) != true
         return change.disablesAOF && (isOnCommandLine || !canSave(on: node)) ? .wouldLoadOldAOF(node) : nil
     }
 }

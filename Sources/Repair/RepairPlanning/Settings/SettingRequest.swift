@@ -1,6 +1,7 @@
 package import ClusterModel
+import Deployment
 package import Examination
-import Samples
+import Gate
 import UserText
 
 /// What `rcdoctor set` was asked to do.
@@ -19,7 +20,7 @@ package struct SettingRequest: Sendable, Hashable, Codable {
         if let restriction = SettingRestriction(of: name), KnownDirectives.contains(name) {
             throw PlanningError(SettingObstacle.restricted(name, restriction))
         }
-        if let expectation = Self.expectation(for: value, of: name) {
+        if let expectation = SettingChange.expectation(for: value, of: name) {
             let obstacle: SettingObstacle =
                 KnownDirectives.contains(name) ? .invalidValue(name, expectation: expectation) : .unprintableValue
             throw PlanningError(obstacle)
@@ -36,7 +37,7 @@ package struct SettingRequest: Sendable, Hashable, Codable {
     /// A request is recorded, so this must precede it: after a mistyped name, the value may be a password.
     package func requireSetting(in examination: Examination) throws(PlanningError) {
         if KnownDirectives.contains(setting) { return }
-        let names = examination.sample.nodes.lazy.compactMap(\.config).flatMap(\.settings).map(\.name)
+        let names = examination.deployment.queried.lazy.flatMap(\.settingNames)
         guard names.contains(setting) else {
             throw PlanningError(SettingObstacle.unknownSetting(meant: KnownDirectives.nearest(to: setting)))
         }
@@ -48,8 +49,4 @@ package struct SettingRequest: Sendable, Hashable, Codable {
         }
     }
 
-    /// A description of the valid values; nil if `value` is one of them.
-    static func expectation(for value: String, of name: String) -> String? {
-        SettingTable.expectation(forValue: value, of: name) ?? CheckedSetting(rawValue: name)?.expectation(for: value)
-    }
 }

@@ -1,5 +1,7 @@
 import ClusterModel
+import Deployment
 import Diagnosis
+import Gate
 import RuleFormat
 
 /// Turns changes of settings into ordered steps that apply, verify and persist them.

@@ -1,11 +1,11 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Writes the commands of an upgrade with the operator's connection options.
 struct UpgradeCommands {
@@ -60,14 +60,14 @@ struct UpgradeCommands {
 
     /// A command line of rcdoctor; `arguments` must be quoted for a shell.
     func rcdoctor(_ subcommand: String, targets: [NodeName], arguments: [String]) -> String {
-        let connection = facts.examination.sample.commandLine
+        let connection = facts.examination.commandLine
         // Containers are selected by options.
         let addresses = isInContainers ? [] : targets.map(\.text).map(ShellWord.quoted)
         return connection.command(subcommand, arguments: addresses + arguments + connection.scopeOptions)
     }
 
     private func maintenance(_ subcommand: String, of node: NodeName, options: [String]) -> UpgradeInstruction {
-        let sentinel = facts.examination.copies.sentinels.first { sentinel in
+        let sentinel = facts.examination.deployment.copies.sentinels.first { sentinel in
             sentinel.master == node || sentinel.members.contains(node)
         }
         // Unlike its address, the name of a container survives a restart.

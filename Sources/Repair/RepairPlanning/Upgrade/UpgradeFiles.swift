@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Localization
 
 /// The instructions that test and convert the config files of one server.

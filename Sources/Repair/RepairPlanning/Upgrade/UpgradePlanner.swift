@@ -1,9 +1,10 @@
 package import ClusterModel
+import Deployment
 import Diagnosis
 package import Examination
+import Gate
 import Localization
 import RuleFormat
-import Samples
 
 /// Plans an upgrade as actions that pass the gate, and writes them down as instructions for the operator.
 ///
@@ -45,7 +46,7 @@ package struct UpgradePlanner {
         guard !plan.isBlocked, plan.isPossible, !scope.remainingServers.isEmpty else { return }
 
         addNoteOnUnknownVersions()
-        try blockForSlotMigrations()
+        blockForSlotMigrations()
         addNotesOnFiles()
         addNotesOnStartCommands()
         let preparation = UpgradePreparation(scope: scope, rollback: plan.rollback)
@@ -80,7 +81,7 @@ package struct UpgradePlanner {
     ///
     /// A plan without such a member could skip its upgrade, or restart a master as if it had no replica.
     private mutating func blockForUnqueriedMembers() {
-        let unqueried = UnqueriedMembers(examination).nodes.map(\.text)
+        let unqueried = UnqueriedMembers(examination.deployment).nodes.map(\.text)
         guard !unqueried.isEmpty else { return }
         block(
             because: language.localized(
@@ -92,8 +93,8 @@ package struct UpgradePlanner {
         )
     }
 
-    private mutating func blockForSlotMigrations() throws {
-        let migratingNodes = try examination.migratingNodes()
+    private mutating func blockForSlotMigrations() {
+        let migratingNodes = examination.deployment.scan.migratingNodes
         guard !migratingNodes.isEmpty else { return }
         let list = migratingNodes.joined(separator: ", ")
         block(
@@ -125,9 +126,8 @@ package struct UpgradePlanner {
 
     /// The names of the function libraries that use Valkey's `server` object, which Redis lacks.
     private func valkeyOnlyLibraries(on server: UpgradeServer) -> [String] {
-        guard let details = examination.member(server.node)?.details, let pattern = try? Regex(Self.valkeyLuaPattern)
-        else { return [] }
-        return details.libraryNames(matching: pattern)
+        guard let pattern = try? Regex(Self.valkeyLuaPattern) else { return [] }
+        return examination.deployment.running(server.node)?.libraryNames(matching: pattern) ?? []
     }
 
     // MARK: - Notes

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Localization
 
 /// The instructions that restart one server with the target version, without losing its data.

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployment
 import Examination
 import Facts
 import Localization
@@ -21,7 +22,7 @@ struct UpgradeScope {
         self.examination = examination
         self.target = target
         self.executable = executable
-        servers = try examination.store.read { try UpgradeServer.read($0) }
+        servers = try examination.upgradeServers()
         remainingServers = servers.filter { !target.isReached(by: $0.version) }
         commands = UpgradeCommands(examination)
     }

@@ -1,8 +1,8 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Examination
+import Gate
 import Localization
-import Samples
 
 /// Plans the restarts and failovers of an upgrade in their order.
 ///
@@ -18,6 +18,7 @@ struct UpgradeStepPlanner {
     private var drainedMasters: [NodeName] = []
 
     private var examination: Examination { scope.examination }
+    private var deployment: Deployment { examination.deployment }
     private var target: UpgradeTarget { scope.target }
     private var commands: UpgradeCommands { scope.commands }
     private var language: Language { scope.language }
@@ -25,7 +26,9 @@ struct UpgradeStepPlanner {
     init(_ scope: UpgradeScope) {
         self.scope = scope
         gate = Gate(scope.examination)
-        files = ConfigEdits(scope.examination.store, language: scope.language)
+        // Each drain checks the replicas when its turn comes.
+        gate.isBeginning = false
+        files = scope.examination.deployment.files
     }
 
     /// Adds the steps for replicas, then masters, then Sentinels, and throws at the first unsafe step.
@@ -84,15 +87,18 @@ struct UpgradeStepPlanner {
     private func objection(to action: Action, on node: NodeName) -> (any Refusal)? {
         if action.rewritesFile {
             let mayRewrite =
-                files.hasReadFile(of: node, for: action) || examination.sample.commandLine.rewritesUnreadFiles
+                files.hasReadFile(of: node, for: action.savedFile) || examination.commandLine.rewritesUnreadFiles
             guard mayRewrite || !examination.canSave(by: action, on: node) else { return RequestObstacle.unreadFile }
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
-            guard let pending = files.objection(to: action, on: node, permitting: rewrite) else { return nil }
+            guard var pending = files.objection(to: action, on: node, permitting: rewrite) else { return nil }
             // The refusal asks the operator to correct the edited entries, after which the step can save the role.
-            let editedEntries = pending.edits.map(\.entry)
-            return UnloadedEdits(node: node, path: pending.path, edits: pending.edits, unsaved: editedEntries)
+            pending.unsaved = pending.edits.map(\.entry)
+            return pending
         }
-        let verdict = gate.evaluate(action, on: node, terms: Gate.Terms(pausesOldMaster: true, upgradesOldMaster: true))
+        var terms = Gate.Terms.none
+        terms.pausesOldMaster = true
+        terms.upgradesOldMaster = true
+        let verdict = gate.evaluate(action, on: node, terms: terms)
         return verdict.mayLoseData ? RequestObstacle.mayLoseData(verdict) : nil
     }
 
@@ -112,8 +118,7 @@ struct UpgradeStepPlanner {
             try checkAndApply(shutdown, on: server.node)
         }
         // The gate checks later steps against the upgraded server.
-        let newVersion = target.version
-        gate.state.nodes[server.node]?.version = newVersion
+        gate.deployment.apply(.upgrade(server.node, to: target.version))
         let rewritesConfig = needsRewrite(server, loadsOwnData: loadsOwnData)
         if rewritesConfig { try checkAndApply(.rewriteConfig, on: server.node) }
         if reason == .alone { addNotes(onLoneMaster: server) }
@@ -145,7 +150,7 @@ struct UpgradeStepPlanner {
         guard server.role != .sentinel, server.configFile != nil, !commands.isInContainers else { return false }
         if loadsOwnData || !server.inCluster { return true }
         // A cluster node has its role in nodes.conf, so only the settings for its data files matter.
-        let differences = files.differingEntries(of: server.node, for: .rewriteConfig)
+        let differences = files.differingEntries(of: server.node, for: .config)
         return UpgradeServer.dataSettings.contains { differences.contains(.setting($0)) }
     }
 
@@ -155,7 +160,7 @@ struct UpgradeStepPlanner {
     {
         // A master without a replica is unavailable during its restart in any case, so there is nothing to wait for.
         if reason == .alone { return [] }
-        if reason == .sentinel, try isNeededForQuorum(server.node) {
+        if reason == .sentinel, isNeededForQuorum(server.node) {
             let warning = language.localized("No automatic failover is possible while this Sentinel is down.")
             return [UpgradeInstruction(warning)]
         }
@@ -173,15 +178,9 @@ struct UpgradeStepPlanner {
     }
 
     /// Whether `ok-to-stop` would never permit the restart of this Sentinel.
-    private func isNeededForQuorum(_ sentinel: NodeName) throws(PlanningError) -> Bool {
-        let check: StopCheck
-        do {
-            check = try StopCheck(NodeSelection(nodes: [sentinel]), willRestart: false, in: examination)
-        } catch {
-            throw PlanningError(RequestObstacle.unreadableScan(error))
-        }
-        return check.reasons.contains { reason in
-            if case .noQuorum = reason as? StopObstacle { true } else { false }
+    private func isNeededForQuorum(_ sentinel: NodeName) -> Bool {
+        Gate(examination).evaluateStop(of: [sentinel]).refusals.contains {
+            if case .stop(.noQuorum) = $0 { true } else { false }
         }
     }
 
@@ -225,8 +224,8 @@ struct UpgradeStepPlanner {
     /// - Returns: false if no replica can be promoted, or if the master has no command for a failover.
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = connectedReplicas(of: master).map(\.node)
-        let candidates = gate.state.copies.successors(among: replicas, areCurrent: true)
-        guard let best = candidates.first, let address = examination.peerAddress(ofMaster: best.node, for: master.node)
+        let candidates = gate.deployment.copies.successors(among: replicas, areCurrent: true)
+        guard let best = candidates.first, let address = deployment.peerAddress(ofMaster: best.node, for: master.node)
         else { return false }
         // Replicas with such a setting are ranked last, so all candidates have one.
         if let setting = best.noFailoverSetting {
@@ -244,7 +243,7 @@ struct UpgradeStepPlanner {
         if master.inCluster {
             let isOnlyCandidate = candidates.count(where: { $0.noFailoverSetting == nil }) == 1
             try handOverInCluster(master, to: best.node, isOnlyCandidate: isOnlyCandidate)
-        } else if let sentinel = examination.copies.sentinels.first(where: { $0.master == master.node }) {
+        } else if let sentinel = deployment.copies.sentinels.first(where: { $0.master == master.node }) {
             try handOver(master, by: sentinel)
         } else if master.canPauseWrites {
             try handOverWithoutSentinel(master, to: address)
@@ -312,9 +311,9 @@ struct UpgradeStepPlanner {
 
     /// Throws if a drain or its `ok-to-stop` would be refused, which would leave the upgrade half done.
     private func requirePossibleDrains() throws(PlanningError) {
-        let promotion = try PromotionCheck(examination)
-        for master in drainedMasters.compactMap(examination.member) {
-            if let obstacle = promotion.configurationObstacle(toRestarting: master) { throw PlanningError(obstacle) }
+        let successors = Successors(examination)
+        for master in drainedMasters.compactMap(deployment.running) {
+            if let obstacle = successors.configurationObstacle(toRestarting: master) { throw PlanningError(obstacle) }
         }
     }
 }

@@ -12,3 +12,11 @@ package struct GuessedAddressFact: Fact {
     /// 1 if the server requires a password.
     package var requiresPassword: Bool
 }
+
+/// What rcdoctor was looking for; see `GuessedAddressFact.sought`.
+package enum SoughtServer: String, Sendable {
+    case lostMember = "lost_member"
+    case movedMember = "moved_member"
+    case sentinel
+    case otherPort = "other_port"
+}

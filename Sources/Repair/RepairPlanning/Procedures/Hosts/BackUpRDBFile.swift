@@ -1,13 +1,13 @@
 import ClusterModel
-import Derivations
+import Deployment
 package import Diagnosis
 package import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Backs up the RDB file of a running server that may have keys which the server no longer has in memory.
 struct BackUpRDBFile: Procedure {
@@ -17,7 +17,7 @@ struct BackUpRDBFile: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = finding.row["node"]?.nodeName, examination.hosts.canAccessHost(of: node),
-            examination.copies[node].onDisk.place == .rdb
+            examination.deployment.copies[node].onDisk.place == .rdb
         else { return ProcedureResult() }
         var step = RepairStep(
             finding,
@@ -65,7 +65,7 @@ extension Examination {
     }
 
     private var nodesAwaitingBackup: [NodeName] {
-        guard sample.commandLine.optionForMoreFiles == "--ssh" else { return [] }
+        guard commandLine.optionForMoreFiles == "--ssh" else { return [] }
         let nodes = findingsWithoutBackup.filter { !$0.isMuted }.compactMap(\.nodes.first)
         return nodes.filter { !hosts.canAccessHost(of: $0) }
     }

@@ -2,6 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import RuleFormat
 import Rules

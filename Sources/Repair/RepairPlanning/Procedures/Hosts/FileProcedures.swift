@@ -1,6 +1,7 @@
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import RuleFormat
 import Rules
 

@@ -1,12 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
-import Nodes
 import RuleFormat
 import Rules
-import Samples
 
 /// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
 ///
@@ -20,11 +20,12 @@ struct ClearForeignNode: Procedure {
     static let columns: [[String]] = [["keys", "node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself else {
+        let deployment = examination.deployment
+        guard let node = deployment.running(finding.row["node"]?.nodeName), let own = node.view?.myself else {
             return ProcedureResult()
         }
-        guard node.info?.entries(in: "keyspace").isEmpty == false else {
-            if let member = examination.masters.first, examination.isUnfinishedCluster(lacking: own.slots) {
+        guard node.hasKeys else {
+            if let member = deployment.masters.first, examination.isUnfinishedCluster(lacking: own.slots) {
                 return MeetNode().meet(
                     finding,
                     node: node,
@@ -36,7 +37,7 @@ struct ClearForeignNode: Procedure {
             }
             return ProcedureResult(steps: [Self.drop(own.slots, for: finding, on: node)])
         }
-        if examination.clusterMembers.isEmpty {
+        if deployment.clusterMembers.isEmpty {
             return ProcedureResult(steps: RejoinNodes(finding, examination: examination).stepsForAll())
         }
         let past = examination.formerIdentity(of: node)
@@ -61,7 +62,7 @@ struct ClearForeignNode: Procedure {
         empty.verification.checks = [Condition(node.name, kind: .noKeys)]
         var steps = [empty, Self.drop(own.slots, for: finding, on: node)]
         if let past { steps += ForgetNode.steps(past.id, for: finding, in: examination) }
-        guard let living = examination.masters.first else { return ProcedureResult() }
+        guard let living = deployment.masters.first else { return ProcedureResult() }
         let introduction = MeetNode().meet(
             finding,
             node: node,
@@ -79,11 +80,11 @@ struct ClearForeignNode: Procedure {
     /// The master without replicas that owns all slots that a seed node claims.
     ///
     /// This is the fallback when all nodes have lost their nodes.conf, so that no old ID is left to go by.
-    private static func owner(ofCopyAt node: NodeSample, in examination: Examination) -> NodeSample? {
-        guard node.isSeed, let slots = node.nodes?.myself?.slots else { return nil }
-        return examination.masters.first { master in
-            master.nodes?.myself.map {
-                slots.subtracting($0.slots).isEmpty && examination.liveReplicas(of: $0.id).isEmpty
+    private static func owner(ofCopyAt node: Server, in examination: Examination) -> Server? {
+        guard node.isSeed, let slots = node.view?.myself?.slots else { return nil }
+        return examination.deployment.masters.first { master in
+            master.view?.myself.map {
+                slots.subtracting($0.slots).isEmpty && examination.deployment.liveReplicas(of: $0.id).isEmpty
             } == true
         }
     }
@@ -91,13 +92,13 @@ struct ClearForeignNode: Procedure {
     /// Promotes a replica of a master that has lost its nodes.conf, and whose old node ID still owns the slots.
     private static func takeover(
         from own: ClusterNode,
-        at node: NodeSample,
+        at node: Server,
         for finding: Finding,
         in examination: Examination
     ) -> [RepairStep] {
-        let lost = examination.clusterMembers.lazy.compactMap(\.nodes).flatMap(\.nodes).first { line in
+        let lost = examination.deployment.clusterMembers.lazy.compactMap(\.view).flatMap(\.nodes).first { line in
             line.isMaster && line.id != own.id && !line.slots.isEmpty && own.slots.subtracting(line.slots).isEmpty
-                && examination.sample.name(of: line.id) == nil
+                && examination.deployment.name(of: line.id) == nil
                 && (line.flags.contains(.noaddr) || [own.endpoint, node.endpoint].contains(line.endpoint))
         }
         guard let lost else { return [] }
@@ -106,7 +107,7 @@ struct ClearForeignNode: Procedure {
             ?? RejoinNodes(finding, examination: examination).steps(replacing: lost)
     }
 
-    private static func drop(_ slots: SlotSet, for finding: Finding, on node: NodeSample) -> RepairStep {
+    private static func drop(_ slots: SlotSet, for finding: Finding, on node: Server) -> RepairStep {
         var step = RepairStep(
             finding,
             on: node.name,
@@ -124,23 +125,23 @@ struct ClearForeignNode: Procedure {
 extension Examination {
     /// Whether the nodes that know each other have no keys, and no other node claims or is assigned these slots.
     fileprivate func isUnfinishedCluster(lacking slots: SlotSet) -> Bool {
-        let lines = sample.nodes.compactMap(\.nodes).flatMap(\.nodes)
+        let lines = deployment.queried.compactMap(\.view).flatMap(\.nodes)
         let claimants = Set(lines.filter { !$0.slots.intersection(slots).isEmpty }.map(\.id))
-        return claimants.count == 1 && clusterMembers.allSatisfy { $0.info?.databases.isEmpty == true }
+        return claimants.count == 1 && deployment.clusterMembers.allSatisfy { $0.isEmpty }
     }
 
     /// The node's previous ID at this address, if it belonged to the shard of a live master that owns all the slots
     /// that the node now claims.
-    func formerIdentity(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
-        guard let own = node.nodes?.myself, node.isLoneNode else { return nil }
-        let lines = clusterMembers.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
+    func formerIdentity(of node: Server) -> (id: NodeID, master: Server)? {
+        guard let own = node.view?.myself, node.isLoneNode else { return nil }
+        let lines = deployment.clusterMembers.filter { $0.name != node.name }.compactMap(\.view).flatMap(\.nodes)
         // An ID without an address could belong to any node, so the match must be unique.
-        var found: [NodeID: NodeSample] = [:]
+        var found: [NodeID: Server] = [:]
         for line in lines where line.slots.isEmpty && line.id != own.id {
             let isHere = line.endpoint != nil && [own.endpoint, node.endpoint].contains(line.endpoint)
             guard isHere || line.flags.contains(.noaddr),
-                let master = masters.first(where: { master in
-                    master.nodes?.myself.map { own.slots.subtracting($0.slots).isEmpty } == true
+                let master = deployment.masters.first(where: { master in
+                    master.view?.myself.map { own.slots.subtracting($0.slots).isEmpty } == true
                         && (line.isMaster || master.id == line.masterID)
                 })
             else { continue }

@@ -1,8 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// Forms a cluster from empty nodes: masters and replicas spread over the hosts, every step verified from every node.
 ///
@@ -13,7 +14,7 @@ struct FormCluster: Procedure {
     static let columns: [[String]] = [[]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.id != nil }
+        let nodes = examination.deployment.queried.filter { $0.isExamined && $0.id != nil }
         if let objection = objection(nodes, in: examination) {
             return ProcedureResult(advice: [objection.text(in: examination.language)])
         }
@@ -43,7 +44,7 @@ struct FormCluster: Procedure {
         var meeting: [RepairStep] = []
         for endpoint in layout.nodes.dropFirst() {
             guard let first = samples[layout.nodes[0]], let node = samples[endpoint] else { continue }
-            guard let meet = examination.introduction(of: node, to: first) else {
+            guard let meet = examination.deployment.introduction(of: node, to: first) else {
                 return ProcedureResult(advice: [
                     "\(first.name) can't reach \(node.name) at this address. Specify the addresses that the "
                         + "nodes use to reach each other."
@@ -67,7 +68,7 @@ struct FormCluster: Procedure {
     /// Assigns slots and roles; nodes that already know each other need neither `epochs` nor `meeting`.
     static func steps(
         for layout: ClusterLayout,
-        of nodes: [NodeSample],
+        of nodes: [Server],
         epochs: [RepairStep] = [],
         meeting: [RepairStep] = [],
         finding: Finding,
@@ -116,18 +117,18 @@ struct FormCluster: Procedure {
 
     /// If nodes require a password, a replica without masterauth would never sync, and forming would time out.
     private static func passwords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
-        let isLocked = examination.sample.nodes.contains(where: examination.requiresPassword)
+        let isLocked = examination.deployment.queried.contains(where: examination.requiresPassword)
         return isLocked ? AlignPasswords().plan(finding, in: examination).steps : []
     }
 
-    private func objection(_ nodes: [NodeSample], in examination: Examination) -> FormationObjection? {
+    private func objection(_ nodes: [Server], in examination: Examination) -> FormationObjection? {
         guard nodes.count >= 3 else {
             return .tooFewNodes(count: nodes.count)
         }
-        let silent = examination.sample.nodes.filter { $0.state != .answered }.map(\.name)
+        let silent = examination.deployment.queried.filter { !$0.isExamined }.map(\.name)
         guard silent.isEmpty else { return .unresponsiveNodes(silent) }
         let full = nodes.filter { node in
-            node.info?.entries(in: "keyspace").isEmpty == false
+            node.hasKeys
         }
         guard full.isEmpty else {
             return .nodesWithKeys(full.map(\.name))
@@ -136,8 +137,8 @@ struct FormCluster: Procedure {
     }
 
     /// The step that assigns slots, with ADDSLOTSRANGE for a single range on 7.0 and later, or else with ADDSLOTS.
-    static func assign(_ slots: SlotSet, to node: NodeSample, title: String, for finding: Finding) -> RepairStep {
-        let version = node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+    static func assign(_ slots: SlotSet, to node: Server, title: String, for finding: Finding) -> RepairStep {
+        let version = node.versionNumber
         let action: Action =
             version >= 70_000 && slots.ranges.count == 1 ? .addSlotRange(slots.ranges[0]) : .addSlots(slots)
         var step = RepairStep(finding, on: node.name, title: title, action: action, risk: .disruptive)

@@ -1,10 +1,11 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import Rules
-import Samples
 
 /// Clears a stale FAIL flag with CLUSTER FORGET and CLUSTER MEET on the nodes that report the flag.
 struct MeetAgain: Procedure {
@@ -13,11 +14,11 @@ struct MeetAgain: Procedure {
     static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), let id = node.id else {
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName), let id = node.id else {
             return ProcedureResult()
         }
-        let observers = examination.clusterMembers.filter { observer in
-            observer.nodes?[id]?.flags.contains(.fail) == true && observer.nodes?.myself?.masterID != id
+        let observers = examination.deployment.clusterMembers.filter { observer in
+            observer.view?[id]?.flags.contains(.fail) == true && observer.masterID != id
         }
         guard !observers.contains(where: \.spreadsForget) else {
             let names = finding.rule.language.names(observers.map(\.name))
@@ -48,7 +49,7 @@ struct MeetAgain: Procedure {
     }
 }
 
-extension NodeSample {
+extension Server {
     /// Whether the node tells all members of a CLUSTER FORGET, so that they drop the forgotten node for a minute too.
     ///
     /// Redis has done so since 7.2 (`CLUSTERMSG_EXT_TYPE_FORGOTTEN_NODE`), and so does Valkey.

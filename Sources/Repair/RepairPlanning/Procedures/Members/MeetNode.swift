@@ -1,10 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
-import Nodes
+import Gate
 import Rules
-import Samples
 
 /// Introduces a node that has lost its node ID, has never joined the cluster, or is unknown to some members.
 ///
@@ -15,27 +15,28 @@ struct MeetNode: Procedure {
     static let columns: [[String]] = [["node"], ["node", "id"], ["node", "id", "master", "old_id", "slot_count"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), let id = node.id else {
+        let deployment = examination.deployment
+        guard let node = deployment.running(finding.row["node"]?.nodeName), let id = node.id else {
             return ProcedureResult(steps: forgetStaleID(finding, in: examination))
         }
         // Meeting a member also introduces all the nodes that it knows.
-        let introduced = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
+        let introduced = [node] + deployment.masters.filter { $0.id.map { node.view?[$0] != nil } ?? false }
         for claimant in introduced {
-            guard let rival = examination.rival(of: claimant) else { continue }
+            guard let rival = deployment.rival(of: claimant) else { continue }
             return ProcedureResult(advice: [
                 "\(claimant.name) and \(rival.node.name) both claim slots \(rival.slots). Resolve this before "
                     + "running CLUSTER MEET, or the node with the lower config epoch will delete its keys in these "
                     + "slots."
             ])
         }
-        let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
-        let others = examination.clusterMembers.filter { $0.id != id }
+        let isForeignNode = (node.view?.nodes.count ?? 0) <= 1
+        let others = deployment.clusterMembers.filter { $0.id != id }
         guard isForeignNode else {
             var result = meet(
                 finding,
                 node: node,
                 id: id,
-                from: others.filter { $0.nodes?[id] == nil },
+                from: others.filter { $0.view?[id] == nil },
                 in: examination
             )
             result += readdress(node, id: id, among: others, for: finding, in: examination)
@@ -45,10 +46,10 @@ struct MeetNode: Procedure {
             }
             return result
         }
-        guard node.info?.entries(in: "keyspace").isEmpty == true else {
+        guard node.isEmpty else {
             let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
-            if let old, let lost = examination.clusterMembers.first?.nodes?[old],
-                examination.liveReplicas(of: old).isEmpty,
+            if let old, let lost = deployment.clusterMembers.first?.view?[old],
+                deployment.liveReplicas(of: old).isEmpty,
                 case let steps = RejoinNodes(finding, examination: examination).steps(replacing: lost), !steps.isEmpty
             {
                 return ProcedureResult(steps: steps)
@@ -59,14 +60,13 @@ struct MeetNode: Procedure {
         }
         let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
         // A master with a new ID will not reclaim its slots, and the other nodes may never mark the old ID as FAIL.
-        if let old, let lost = examination.clusterMembers.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty
-        {
+        if let old, let lost = deployment.clusterMembers.lazy.compactMap({ $0.view?[old] }).first, !lost.slots.isEmpty {
             let why = "which restarted with a new node ID"
             let takeover = PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination)
             return ProcedureResult(steps: takeover.map { [$0] } ?? [])
         }
         let slots = finding.row["slot_count"]?.integer ?? 0
-        guard slots == 0, let living = examination.masters.first else { return ProcedureResult() }
+        guard slots == 0, let living = deployment.masters.first else { return ProcedureResult() }
         var result = ProcedureResult()
         if let old { result.steps = ForgetNode.steps(old, for: finding, in: examination) }
         let introduction = meet(finding, node: node, id: id, from: [living], isNewcomer: true, in: examination)
@@ -95,22 +95,23 @@ struct MeetNode: Procedure {
     /// Gossip corrects an address only once the node counts as failing, which may start a failover, so in a small
     /// cluster every node gets a MEET. The steps have no checks; a rescan after the last one verifies the result.
     private func readdress(
-        _ node: NodeSample,
+        _ node: Server,
         id: NodeID,
-        among others: [NodeSample],
+        among others: [Server],
         for finding: Finding,
         in examination: Examination
     ) -> ProcedureResult {
         var outdated = others.filter { other in
-            other.nodes?[id].map {
+            other.view?[id].map {
                 !$0.isResponsive
-                    || $0.endpoint != examination.knownAddress(of: node, for: other.name, purpose: .membership)
+                    || $0.endpoint
+                        != examination.deployment.knownAddress(of: node, for: other.name, purpose: .membership)
             }
                 ?? false
         }
         // A node learns its own address only from a MEET, and sends clients to the old one until then.
-        if outdated.isEmpty, let other = others.first, let own = node.nodes?.myself?.endpoint,
-            own != examination.knownAddress(of: node, for: other.name, purpose: .membership)
+        if outdated.isEmpty, let other = others.first, let own = node.view?.myself?.endpoint,
+            own != examination.deployment.knownAddress(of: node, for: other.name, purpose: .membership)
         {
             outdated = [other]
         }
@@ -132,9 +133,9 @@ struct MeetNode: Procedure {
     /// Steps that forget a stale ID: one that has no address, slots or replicas in any view.
     private func forgetStaleID(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
-        let lines = examination.clusterMembers.compactMap { $0.nodes?[id] }
+        let lines = examination.deployment.clusterMembers.compactMap { $0.view?[id] }
         let isStale = lines.allSatisfy { $0.endpoint == nil && $0.slots.isEmpty }
-        let isFollowed = examination.clusterMembers.contains { $0.nodes?.myself?.masterID == id }
+        let isFollowed = examination.deployment.clusterMembers.contains { $0.masterID == id }
         guard !lines.isEmpty, isStale, !isFollowed else { return [] }
         return ForgetNode.steps(id, for: finding, in: examination)
     }
@@ -143,13 +144,14 @@ struct MeetNode: Procedure {
     /// all members, before later steps rely on it.
     func meet(
         _ finding: Finding,
-        node: NodeSample,
+        node: Server,
         id: NodeID,
-        from introducers: [NodeSample],
+        from introducers: [Server],
         isNewcomer: Bool = false,
         in examination: Examination
     ) -> ProcedureResult {
-        let members = examination.clusterMembers.filter { $0.name != node.name }
+        let deployment = examination.deployment
+        let members = deployment.clusterMembers.filter { $0.name != node.name }
         var result = ProcedureResult()
         for introducer in introducers {
             guard !Self.areInDifferentClusters(node, introducer) else {
@@ -159,7 +161,7 @@ struct MeetNode: Procedure {
                 )
                 continue
             }
-            guard let meet = examination.introduction(of: node, to: introducer) else {
+            guard let meet = deployment.introduction(of: node, to: introducer) else {
                 result.advice.append(
                     "\(node.name) has no address that \(introducer.name) can reach. Set bind or "
                         + "cluster-announce-ip to a reachable address, then run rcdoctor fix again."
@@ -176,11 +178,11 @@ struct MeetNode: Procedure {
             step.verification.checks = (isNewcomer ? members : [introducer]).map {
                 Condition($0.name, kind: .knows([id]))
             }
-            let others = isNewcomer ? examination.masters : [introducer]
+            let others = isNewcomer ? deployment.masters : [introducer]
             step.verification.checks.append(Condition(node.name, kind: .knows(others.compactMap(\.id))))
             step.verification.timeout = .seconds(30)
             // From 7.2 on, a forgotten ID is gossiped for a minute, and other nodes forget it too.
-            let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+            let version = introducer.versionNumber
             if !isNewcomer, version >= 70_200 { step.verification.recheckDelay = .seconds(3) }
             result.steps.append(step)
         }
@@ -190,8 +192,8 @@ struct MeetNode: Procedure {
     /// Whether two nodes have no peer in common, and list different owners for a slot.
     ///
     /// This compares their views, because the masters of one of the clusters may be out of rcdoctor's reach.
-    private static func areInDifferentClusters(_ one: NodeSample, _ other: NodeSample) -> Bool {
-        guard let view = one.nodes, let otherView = other.nodes, view.nodes.count > 1, otherView.nodes.count > 1,
+    private static func areInDifferentClusters(_ one: Server, _ other: Server) -> Bool {
+        guard let view = one.view, let otherView = other.view, view.nodes.count > 1, otherView.nodes.count > 1,
             view.nodes.allSatisfy({ otherView[$0.id] == nil })
         else { return false }
         let assigned = view.nodes.reduce(SlotSet()) { $0.union($1.slots) }
@@ -199,23 +201,24 @@ struct MeetNode: Procedure {
     }
 
     /// The node's former master, if that master still owns slots.
-    private func formerMaster(of node: NodeSample, for finding: Finding, in examination: Examination) -> NodeSample? {
-        examination.formerMaster(of: node)
-            ?? examination.mastersWithSlots.first { $0.name == finding.row["master"]?.nodeName }
+    private func formerMaster(of node: Server, for finding: Finding, in examination: Examination) -> Server? {
+        examination.deployment.formerMaster(of: node)
+            ?? examination.deployment.mastersWithSlots.first { $0.name == finding.row["master"]?.nodeName }
     }
 
     /// Counts the other nodes that join in the same plan as replicas too; nil if the cluster has no replicas.
-    private func masterWithFewestReplicas(for node: NodeSample, in examination: Examination) -> NodeSample? {
+    private func masterWithFewestReplicas(for node: Server, in examination: Examination) -> Server? {
+        let deployment = examination.deployment
         var counts: [NodeName: Int] = [:]
-        for owner in examination.mastersWithSlots {
-            counts[owner.name] = owner.id.map { examination.liveReplicas(of: $0).count } ?? 0
+        for owner in deployment.mastersWithSlots {
+            counts[owner.name] = owner.id.map { deployment.liveReplicas(of: $0).count } ?? 0
         }
         guard counts.values.contains(where: { $0 > 0 }) else { return nil }
         var unassigned: [NodeName] = []
         for finding in examination.diagnosis.findings
         where !finding.isMuted && finding.usesProcedure(named: Self.name) {
-            guard let joining = examination.member(finding.row["node"]?.nodeName), joining.isLoneNode,
-                joining.info?.databases.isEmpty == true
+            guard let joining = deployment.running(finding.row["node"]?.nodeName), joining.isLoneNode,
+                joining.isEmpty
             else { continue }
             if let former = formerMaster(of: joining, for: finding, in: examination) {
                 counts[former.name, default: 0] += 1
@@ -228,13 +231,13 @@ struct MeetNode: Procedure {
         for _ in unassigned.withoutDuplicates.prefix(while: { $0 != node.name }) {
             if let master = nextMaster() { counts[master, default: 0] += 1 }
         }
-        return examination.member(nextMaster())
+        return deployment.running(nextMaster())
     }
 }
 
 extension Action {
     /// MEET defaults to a cluster bus port of port + 10000.
-    static func meet(_ node: NodeSample, at address: PeerAddress) -> Action {
+    static func meet(_ node: Server, at address: PeerAddress) -> Action {
         let bus = node.busEndpoint?.port
         return .meet(address, busPort: bus == address.port + NodePorts.busOffset ? nil : bus)
     }

@@ -1,10 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
-import Nodes
+import Gate
 import RuleFormat
-import Samples
 
 /// Brings back masters that have lost their nodes.conf and kept their data, where no replica can be promoted.
 ///
@@ -13,15 +12,16 @@ import Samples
 struct RejoinNodes {
     private let finding: Finding
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
     /// One node for each shard; empty if the datasets of a shard have diverged.
-    private let chosen: [NodeSample]
+    private let chosen: [Server]
 
     init(_ finding: Finding, examination: Examination) {
         self.finding = finding
         self.examination = examination
-        let copies = examination.copies
-        let alone = examination.sample.nodes.filter { $0.isLoneNode && !$0.slots.isEmpty }
-        var chosen: [NodeSample] = []
+        let copies = examination.deployment.copies
+        let alone = examination.deployment.queried.filter { $0.isLoneNode && !$0.slots.isEmpty }
+        var chosen: [Server] = []
         for node in alone.sorted(by: { $0.name < $1.name }) {
             let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }
             // The other nodes keep their data, so nothing is lost if the newest dataset can't be determined.
@@ -38,7 +38,7 @@ struct RejoinNodes {
     /// Steps that rejoin one node in place of `lost`, the old ID that still owns its slots.
     func steps(replacing lost: ClusterNode) -> [RepairStep] {
         guard let node = chosen.first(where: { $0.slots.subtracting(lost.slots).isEmpty }), let id = node.id,
-            let member = examination.masters.first
+            let member = deployment.masters.first
         else { return [] }
         let introduction = MeetNode().meet(
             finding,
@@ -49,7 +49,7 @@ struct RejoinNodes {
             in: examination
         ).steps
         guard !introduction.isEmpty else { return [] }
-        let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
+        let replicas = member.view?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
         // Forget before meeting: the old ID has the higher config epoch, so the node would lose its slots and keys to
         // it.
         var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
@@ -62,7 +62,7 @@ struct RejoinNodes {
 
     /// Steps for when all nodes have lost their nodes.conf; slots without keys go to the owner of the preceding slot.
     func stepsForAll() -> [RepairStep] {
-        guard chosen.count > 1, examination.sample.nodes.allSatisfy({ $0.state == .answered }) else { return [] }
+        guard chosen.count > 1, deployment.queried.allSatisfy({ $0.isExamined }) else { return [] }
         let gaps = chosen.reduce(SlotSet.all) { $0.subtracting($1.slots) }.ranges
         // A gap as large as half a shard probably belongs to a node that was not given as a target.
         guard gaps.allSatisfy({ $0.count * 2 * (chosen.count + 1) < HashSlot.count }) else { return [] }
@@ -79,7 +79,7 @@ struct RejoinNodes {
         return steps + [last]
     }
 
-    private func claim(_ slots: SlotSet, for node: NodeSample) -> [RepairStep] {
+    private func claim(_ slots: SlotSet, for node: Server) -> [RepairStep] {
         let missing = slots.subtracting(node.slots)
         var step = RepairStep(
             finding,
@@ -91,8 +91,4 @@ struct RejoinNodes {
         step.undo = Undo(.deleteSlots(missing))
         return missing.isEmpty ? [] : [step]
     }
-}
-
-extension NodeSample {
-    fileprivate var slots: SlotSet { nodes?.myself?.slots ?? SlotSet() }
 }

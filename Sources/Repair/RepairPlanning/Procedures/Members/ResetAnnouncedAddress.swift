@@ -1,9 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Rules
-import Samples
 
 /// Resolves a duplicate announced address by resetting it on the node that is actually at another address.
 struct ResetAnnouncedAddress: Procedure {
@@ -15,8 +15,8 @@ struct ResetAnnouncedAddress: Procedure {
         var result = ProcedureResult()
         // The row names nodes by their announced address, which both share: the IDs tell them apart.
         let ids = [finding.row["id"]?.text, finding.row["other_id"]?.text].compactMap { $0.flatMap { NodeID($0) } }
-        for node in examination.sample.nodes where node.id.map(ids.contains) == true {
-            guard let advertised = node.nodes?.myself?.endpoint else { continue }
+        for node in examination.deployment.queried where node.id.map(ids.contains) == true {
+            guard let advertised = node.view?.myself?.endpoint else { continue }
             if advertised.port != node.endpoint.port {
                 withdraw("cluster-announce-port", empty: "0", node: node, for: finding, result: &result)
             }
@@ -30,11 +30,11 @@ struct ResetAnnouncedAddress: Procedure {
     private func withdraw(
         _ name: String,
         empty: String,
-        node: NodeSample,
+        node: Server,
         for finding: Finding,
         result: inout ProcedureResult
     ) {
-        guard let value = node.config?[name]?.text, value != empty else { return }
+        guard let value = node[name], value != empty else { return }
         var step = RepairStep(
             finding,
             on: node,

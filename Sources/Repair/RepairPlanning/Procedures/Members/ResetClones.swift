@@ -1,8 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// Gives new IDs to servers that were all started from one copy of nodes.conf, so that they can form a cluster.
 ///
@@ -13,10 +14,12 @@ struct ResetClones: Procedure {
     static let columns: [[String]] = [[]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let servers = (examination.sample.nodes + examination.sample.clones).sorted { $0.endpoint < $1.endpoint }
+        let servers = (examination.deployment.queried + examination.deployment.scan.clones).sorted {
+            $0.endpoint < $1.endpoint
+        }
         let areUnused = servers.allSatisfy {
-            $0.isSeed && $0.state == .answered && $0.info?.databases.isEmpty == true
-                && $0.nodes?.myself?.isMaster == true
+            $0.isSeed && $0.isExamined && $0.isEmpty
+                && $0.view?.myself?.isMaster == true
         }
         guard areUnused, servers.count > 1, Set(servers.map(\.id)).count == 1 else { return ProcedureResult() }
         return ProcedureResult(

@@ -1,13 +1,13 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
-import Nodes
 import RuleFormat
 import Rules
-import Samples
 
 /// Gives a master a replica from a shard that can spare one.
 struct AddReplica: Procedure {
@@ -16,10 +16,10 @@ struct AddReplica: Procedure {
     static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.nodeName), let masterID = master.id,
-            master.nodes?.myself?.isMaster == true
+        guard let master = examination.deployment.running(finding.row["master"]?.nodeName), let masterID = master.id,
+            master.view?.myself?.isMaster == true
         else { return ProcedureResult() }
-        let own = examination.liveReplicas(of: masterID).count
+        let own = examination.deployment.liveReplicas(of: masterID).count
         let empty = examination.idleMasters
         // In Valkey, the other nodes re-add a replica that was reset, as a master without slots.
         if let former = empty.first(where: { $0.sharesReplicationID(with: master) }) {
@@ -48,21 +48,22 @@ struct AddReplica: Procedure {
     private struct Donor {
         let master: NodeName
         let replicaCount: Int
-        let spareReplicas: [NodeSample]
+        let spareReplicas: [Server]
     }
 
     /// The shards that can give up a replica without rejecting writes or losing their only synced replica.
     private static func donors(withAtLeast replicaCount: Int, in examination: Examination) -> [Donor] {
-        guard let state = try? ServiceState(examination) else { return [] }
-        return examination.masters.compactMap { master in
-            guard let replicas = master.id.map(examination.liveReplicas(of:)), replicas.count >= replicaCount else {
+        let deployment = examination.deployment
+        return examination.deployment.masters.compactMap { master in
+            guard let replicas = master.id.map(examination.deployment.liveReplicas(of:)), replicas.count >= replicaCount
+            else {
                 return nil
             }
             // A replica that has just stalled still counts for min-replicas-to-write, but only for a few seconds.
-            let synced = replicas.map(\.name).filter { state.syncObstacle(of: $0) == nil }
+            let synced = replicas.map(\.name).filter { deployment.syncObstacle(of: $0) == nil }
             let spares = replicas.filter { replica in
                 let remaining = synced.filter { $0 != replica.name }
-                return !remaining.isEmpty && state.writeObstacle(of: master, replicas: remaining) == nil
+                return !remaining.isEmpty && deployment.writeObstacle(of: master, replicas: remaining) == nil
             }
             guard !spares.isEmpty else { return nil }
             return Donor(master: master.name, replicaCount: replicas.count, spareReplicas: spares)
@@ -70,9 +71,11 @@ struct AddReplica: Procedure {
     }
 
     /// What to do if there are too few nodes; the rule's advice applies to containers, and to nodes that may return.
-    private static func advice(for master: NodeSample, in examination: Examination) -> [Instruction] {
-        guard examination.absentMembers.isEmpty, examination.hosts.allContainers.isEmpty, master.service == nil,
-            examination.sample.nodes.count == examination.clusterMembers.count
+    private static func advice(for master: Server, in examination: Examination) -> [Instruction] {
+        let deployment = examination.deployment
+        guard deployment.scan.absentMembers.isEmpty, examination.hosts.allContainers.isEmpty,
+            master.managedService == nil,
+            deployment.queried.count == deployment.clusterMembers.count
         else { return [] }
         let text = examination.language.localized(
             """
@@ -85,20 +88,21 @@ struct AddReplica: Procedure {
     }
 
     /// Prefers a replica on a different host than the master.
-    private static func spare(_ replicas: [NodeSample], for master: NodeSample, in examination: Examination)
-        -> NodeSample?
+    private static func spare(_ replicas: [Server], for master: Server, in examination: Examination)
+        -> Server?
     {
         let ordered = replicas.sorted { $0.name < $1.name }
-        return ordered.last { examination.host(of: $0) != examination.host(of: master) } ?? ordered.last
+        return ordered.last { examination.deployment.host(of: $0) != examination.deployment.host(of: master) }
+            ?? ordered.last
     }
 }
 
 extension Examination {
     /// The masters without slots, keys and replicas.
-    var idleMasters: [NodeSample] {
-        masters.filter {
-            $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
-                && $0.info?.databases.isEmpty == true && $0.id.map(liveReplicas(of:))?.isEmpty != false
+    var idleMasters: [Server] {
+        deployment.masters.filter {
+            $0.view?.myself?.slots.isEmpty == true && $0.view?.myself?.openSlots.isEmpty == true
+                && $0.isEmpty && $0.id.map(deployment.liveReplicas(of:))?.isEmpty != false
         }
     }
 }

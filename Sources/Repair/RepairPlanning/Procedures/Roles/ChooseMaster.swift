@@ -1,11 +1,11 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import Rules
-import Samples
 
 /// Resolves a replication loop by choosing one master: the shard's existing one, or else the newest dataset.
 struct ChooseMaster: Procedure {
@@ -14,8 +14,9 @@ struct ChooseMaster: Procedure {
     static let columns = [["one"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let deployment = examination.deployment
         guard let node = finding.row["one"]?.nodeName else { return ProcedureResult() }
-        let copies = examination.copies
+        let copies = deployment.copies
         let language = finding.rule.language
         let shard = copies.shard(of: node)
         let watched = shard.filter { copy in copies.sentinels.contains { $0.master == copy.node } }
@@ -38,7 +39,7 @@ struct ChooseMaster: Procedure {
             running.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .superseded }
         }
         guard let best = (masters + current + copies.successors(among: running.map(\.node))).first,
-            let master = examination.member(best.node)
+            let master = deployment.running(best.node)
         else { return ProcedureResult() }
         var steps: [RepairStep] = []
         if masters.isEmpty {
@@ -53,7 +54,7 @@ struct ChooseMaster: Procedure {
             steps[0].verification.checks = [Condition(master.name, kind: .isMaster)]
         }
         for copy in unattached where copy.node != master.name {
-            let address = examination.peerAddress(of: master, for: copy.node, purpose: .replication)
+            let address = deployment.peerAddress(of: master, for: copy.node, purpose: .replication)
             var step = RepairStep(
                 finding,
                 on: copy.node,

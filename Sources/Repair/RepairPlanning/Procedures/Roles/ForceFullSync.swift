@@ -1,11 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Forces a full sync on a replica that has dropped keys on its own.
 ///
@@ -17,11 +18,12 @@ struct ForceFullSync: Procedure {
     static let columns: [[String]] = [["evicts", "replica"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.nodeName),
-            replica.nodes == nil, let master = replica.masterAddress
+        guard finding.row["evicts"]?.integer == 1,
+            let replica = examination.deployment.running(finding.row["replica"]?.nodeName),
+            replica.view == nil, let master = replica.masterAddress
         else { return ProcedureResult() }
         let modern = "replica-ignore-maxmemory"
-        let name = replica.config?[modern] == nil ? "slave-ignore-maxmemory" : modern
+        let name = replica[modern] == nil ? "slave-ignore-maxmemory" : modern
         var setting = RepairStep(
             finding,
             on: replica.name,
@@ -33,7 +35,7 @@ struct ForceFullSync: Procedure {
             finding,
             on: replica.name,
             title: "force a full sync from the master",
-            action: .replicaOf(examination.peerAddress(master, usedBy: replica, for: replica.name)),
+            action: .replicaOf(examination.deployment.peerAddress(master, usedBy: replica, for: replica.name)),
             risk: .disruptive
         )
         // The promotion changes the replication ID, which prevents a partial resync.

@@ -1,11 +1,11 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import RuleFormat
 import Rules
-import Samples
 
 /// Promotes a replica that has more data than its master, before a sync can overwrite that data.
 struct PromoteNewestReplica: Procedure {
@@ -14,7 +14,7 @@ struct PromoteNewestReplica: Procedure {
     static let columns = [["replica", "master"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let copies = examination.copies
+        let copies = examination.deployment.copies
         guard let replica = finding.row["replica"]?.nodeName, let master = finding.row["master"]?.nodeName else {
             return ProcedureResult()
         }
@@ -39,16 +39,17 @@ struct PromoteNewestReplica: Procedure {
     private func promote(_ best: NodeName, over master: NodeName, for finding: Finding, in examination: Examination)
         -> ProcedureResult
     {
-        let copies = examination.copies
+        let deployment = examination.deployment
+        let copies = deployment.copies
         // If the datasets are equal, choose the replica that the Sentinels prefer.
         let preferred = copies.sentinels.compactMap(\.candidate).first {
             copies[$0].master == master && copies[$0].containment(of: copies[best]) == .contained
         }
         let best = preferred ?? best
-        guard let replica = examination.member(best) else { return ProcedureResult() }
+        guard let replica = deployment.running(best) else { return ProcedureResult() }
         let why = "which is missing some of the replica's data"
-        if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
-            let currentID = examination.member(master)?.id ?? id
+        if let id = replica.masterID, let line = replica.view?[id] {
+            let currentID = deployment.running(master)?.id ?? id
             // A master that has come back under another ID is not a part of this shard.
             guard currentID == id,
                 var step = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination)
@@ -76,7 +77,7 @@ struct PromoteNewestReplica: Procedure {
         )
         step.guards = [copies[best].unchangedReplica].compactMap(\.self)
         step.verification.checks =
-            [Condition(best, kind: .isMaster)] + sentinels.map { examination.announcement(of: [best], by: $0) }
+            [Condition(best, kind: .isMaster)] + sentinels.map { deployment.announcement(of: [best], by: $0) }
         step.verification.timeout = .seconds(30)
         // Sentinels would demote the old master seconds after the promotion, and its writes until then would be lost.
         return ProcedureResult(steps: swap.demotion + [step])

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
 import Rules
-import Samples
 
 /// The forced failover from a master whose process is running: one that is busy, has lost data, or has a new ID.
 ///
@@ -18,10 +19,11 @@ enum PromoteReplica {
         for finding: Finding,
         in examination: Examination
     ) -> RepairStep? {
-        guard let best = examination.successor(among: examination.liveReplicas(of: line.id)), let id = best.id else {
+        let deployment = examination.deployment
+        guard let best = deployment.successor(among: deployment.liveReplicas(of: line.id)), let id = best.id else {
             return nil
         }
-        let hasMajority = examination.hasMajority
+        let hasMajority = deployment.hasMajority
         let master = line.endpoint?.description ?? line.id.short
         var step = RepairStep(
             finding,
@@ -38,7 +40,7 @@ enum PromoteReplica {
             )
         }
         step.guards = [Condition(best.name, kind: .listsAsReplica(replica: id, master: line.id))]
-        step.verification.checks = examination.clusterMembers.map { $0.sees(line.slots, at: id) }
+        step.verification.checks = deployment.clusterMembers.map { $0.sees(line.slots, at: id) }
         step.verification.timeout = .seconds(30)
         return step
     }

@@ -1,9 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Rules
-import Samples
 
 /// Attaches a replica to a master with slots if its current master is unknown, lost, or itself a replica.
 struct ReattachReplica: Procedure {
@@ -12,10 +12,12 @@ struct ReattachReplica: Procedure {
     static let columns: [[String]] = [["node"], ["node", "upstream"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), node.nodes?.myself?.isReplica == true else {
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName),
+            node.view?.myself?.isReplica == true
+        else {
             return ProcedureResult()
         }
-        let owners = examination.mastersWithSlots
+        let owners = examination.deployment.mastersWithSlots
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.nodeName.flatMap { name in owners.first { $0.name == name } }
         let masterWithFewestReplicas = owners.min {
@@ -26,7 +28,7 @@ struct ReattachReplica: Procedure {
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: node, master: master, why: why))
     }
 
-    private func replicas(of master: NodeSample, in examination: Examination) -> (Int, NodeName) {
-        (master.id.map { examination.liveReplicas(of: $0).count } ?? 0, master.name)
+    private func replicas(of master: Server, in examination: Examination) -> (Int, NodeName) {
+        (master.id.map { examination.deployment.liveReplicas(of: $0).count } ?? 0, master.name)
     }
 }

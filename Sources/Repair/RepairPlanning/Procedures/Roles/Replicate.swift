@@ -1,9 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import RuleFormat
-import Samples
 
 /// The step that makes a node the replica of a master.
 struct Replicate {
@@ -14,7 +14,7 @@ struct Replicate {
     }
 
     /// - Parameter why: the reason for choosing this master, for the title.
-    func steps(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
+    func steps(_ finding: Finding, node: Server, master: Server, why: String) -> [RepairStep] {
         guard let id = node.id, let masterID = master.id, id != masterID else { return [] }
         var step = RepairStep(
             finding,
@@ -23,10 +23,10 @@ struct Replicate {
             action: .replicate(masterID),
             risk: .disruptive
         )
-        if let old = node.nodes?.myself?.masterID {
+        if let old = node.masterID {
             step.guards = [Condition(node.name, kind: .listsAsReplica(replica: id, master: old))]
             // CLUSTER REPLICATE rejects a replica as its target, so leaving a chain can't be undone.
-            if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
+            if let line = node.view?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
             {
                 step.undo = Undo(.replicate(old))
@@ -36,12 +36,12 @@ struct Replicate {
             step.guards = [Condition(node.name, kind: .noKeys)]
         }
         step.guards.append(Condition(node.name, kind: .listsAsMaster(masterID)))
-        let observers = examination.clusterMembers.map(\.name)
+        let observers = examination.deployment.clusterMembers.map(\.name)
         step.verification.checks = Set(observers + [node.name]).sorted().map {
             Condition($0, kind: .listsAsReplica(replica: id, master: masterID))
         }
         // If the master rejects the replica's password, the next round repairs that.
-        if examination.authentication?.isRefused(node.name, by: master.name) != true {
+        if examination.deployment.authentication.isRefused(node.name, by: master.name) != true {
             step.verification.checks.append(Condition(node.name, kind: .linkUp))
         }
         step.verification.timeout = .seconds(60)
@@ -49,7 +49,7 @@ struct Replicate {
     }
 
     /// Like `steps`, for a node that an earlier step introduces.
-    func stepsForNewNode(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
+    func stepsForNewNode(_ finding: Finding, node: Server, master: Server, why: String) -> [RepairStep] {
         steps(finding, node: node, master: master, why: why).map { step in
             var step = step
             // The node does not know the master before that step.

@@ -1,9 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Rules
-import Samples
 
 /// Exchanges the replicas of two shards, so that neither shares the host of its master.
 struct SwapReplicas: Procedure {
@@ -12,20 +12,21 @@ struct SwapReplicas: Procedure {
     static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.nodeName), let id = master.id else {
+        let deployment = examination.deployment
+        guard let master = deployment.running(finding.row["master"]?.nodeName), let id = master.id else {
             return ProcedureResult()
         }
-        let host = examination.host(of: master)
-        let own = examination.liveReplicas(of: id).sorted { $0.name < $1.name }
-        guard let near = own.first, !own.contains(where: { examination.host(of: $0) != host }) else {
+        let host = deployment.host(of: master)
+        let own = deployment.liveReplicas(of: id).sorted { $0.name < $1.name }
+        guard let near = own.first, !own.contains(where: { deployment.host(of: $0) != host }) else {
             return ProcedureResult()
         }
-        var best: (gain: Int, master: NodeSample, replica: NodeSample)?
-        for other in examination.masters where other.name != master.name && examination.host(of: other) != host {
+        var best: (gain: Int, master: Server, replica: Server)?
+        for other in deployment.masters where other.name != master.name && deployment.host(of: other) != host {
             guard let otherID = other.id else { continue }
-            for replica in examination.liveReplicas(of: otherID) where examination.host(of: replica) != host {
+            for replica in deployment.liveReplicas(of: otherID) where deployment.host(of: replica) != host {
                 // Prefer a shard that has the same problem, since the swap repairs both.
-                let gain = examination.host(of: replica) == examination.host(of: other) ? 1 : 0
+                let gain = deployment.host(of: replica) == deployment.host(of: other) ? 1 : 0
                 if best.map({ gain > $0.gain }) ?? true { best = (gain, other, replica) }
             }
         }

@@ -1,10 +1,11 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import Rules
-import Samples
 
 /// Gives all nodes one password, in an order that breaks nothing.
 ///
@@ -23,7 +24,7 @@ struct AlignPasswords: Procedure {
         let alignment = PasswordAlignment(for: finding, in: examination)
         let automaticSteps = alignment.automaticSteps
 
-        guard examination.lockedNodes.isEmpty else {
+        guard examination.deployment.lockedNodes.isEmpty else {
             return ProcedureResult(steps: automaticSteps, advice: [Self.adviceOnLockedNodes(in: examination)])
         }
         guard let commonPassword = alignment.reference else {
@@ -62,13 +63,13 @@ struct AlignPasswords: Procedure {
     }
 
     private static func adviceOnLockedNodes(in examination: Examination) -> String {
-        let names = examination.lockedNodes.map(\.name).joined(separator: ", ")
+        let names = examination.deployment.lockedNodes.map(\.name).joined(separator: ", ")
         return "rcdoctor does not have the password of \(names). Supply it with --node-password."
     }
 
     /// Why no common password can be set, and what the operator can do about it.
     private static func adviceWithoutCommonPassword(in examination: Examination) -> String {
-        let servers = examination.servers
+        let servers = examination.deployment.servers
         let protectedServers = servers.filter(examination.requiresPassword).map(\.name)
         let openServers = servers.filter { $0.isOpen(to: "default") }.map(\.name)
         let passwordCount = Set(servers.flatMap { $0.passwordHashes(of: "default") }).count

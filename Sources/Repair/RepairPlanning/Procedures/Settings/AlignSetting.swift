@@ -1,11 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Changes a node's setting to the majority value, or applies this node's value to the other nodes.
 struct AlignSetting: Procedure {
@@ -14,22 +15,23 @@ struct AlignSetting: Procedure {
     static let columns: [[String]] = [["name", "node", "usual", "value"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), let name = finding.row["name"]?.text,
+        let deployment = examination.deployment
+        guard let node = deployment.running(finding.row["node"]?.nodeName), let name = finding.row["name"]?.text,
             let value = finding.row["value"]?.text, let usual = finding.row["usual"]?.text
         else { return ProcedureResult() }
         guard SettingPurpose(of: name) != nil else { return ProcedureResult() }
         let builder = SettingSteps(for: finding, title: "use the same value as the other nodes")
-        func align(_ nodes: [NodeSample], from old: String, to new: String) -> [RepairStep] {
+        func align(_ nodes: [Server], from old: String, to new: String) -> [RepairStep] {
             let changes = nodes.compactMap { SettingChange(of: name, on: $0, from: old, to: new) }
             return builder.steps(for: changes).flatMap { step in
-                guard step.setting != nil, let node = examination.member(step.node) else { return [step] }
+                guard step.setting != nil, let node = deployment.running(step.node) else { return [step] }
                 var step = step
                 step.risk = .disruptive
                 guard name == "masteruser" else { return [step] }
                 return password(for: new, finding: finding, node: node, in: examination) + [step]
             }
         }
-        let others = examination.peers(of: node).filter { $0.config?[name]?.text == usual }
+        let others = deployment.peers(of: node).filter { $0[name] == usual }
         let options = [
             RepairOption(
                 value: "\(name):\(usual)",
@@ -49,19 +51,22 @@ struct AlignSetting: Procedure {
     private func password(
         for user: String,
         finding: Finding,
-        node: NodeSample,
+        node: Server,
         in examination: Examination
     ) -> [RepairStep] {
         let vault = examination.vault
         let usual: (word: CommandWord, password: Secret?)
-        if let accepted = examination.acceptedPassword(for: user.isEmpty ? "default" : user, at: examination.servers),
+        if let accepted = examination.acceptedPassword(
+            for: user.isEmpty ? "default" : user,
+            at: examination.deployment.servers
+        ),
             accepted != .text("")
         {
             usual = (accepted.shown(as: "masterauth"), vault[accepted])
         } else if let word = examination.replicationPassword(of: user) {
             usual = (word.shown(as: "masterauth"), vault[word])
-        } else if let other = examination.clusterMembers.first(where: {
-            let masterUser = $0.config?["masteruser"]?.text ?? ""
+        } else if let other = examination.deployment.clusterMembers.first(where: {
+            let masterUser = $0["masteruser"] ?? ""
             return masterUser == user
         }) {
             let password = vault[other.name, "masterauth"]

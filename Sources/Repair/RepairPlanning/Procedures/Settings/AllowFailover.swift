@@ -1,9 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Rules
-import Samples
 
 /// Enables failover on a replica, and on its master, which will be a replica after the next failover.
 struct AllowFailover: Procedure {
@@ -15,7 +15,7 @@ struct AllowFailover: Procedure {
         let setting = "cluster-replica-no-failover"
         var result = ProcedureResult()
         for column in ["replica", "master"] {
-            guard let node = examination.member(finding.row[column]?.nodeName), node.config?[setting]?.text == "yes"
+            guard let node = examination.deployment.running(finding.row[column]?.nodeName), node[setting] == "yes"
             else {
                 continue
             }

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Copies a function library to the masters that lack it, without replacing a different library of the same name.
 struct CopyLibrary: Procedure {
@@ -13,12 +14,12 @@ struct CopyLibrary: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let library = finding.row["library"]?.text,
-            let holder = examination.member(finding.row["holder"]?.nodeName),
+            let holder = examination.deployment.running(finding.row["holder"]?.nodeName),
             let lacking = finding.row["lacking_nodes"]?.text
         else { return ProcedureResult() }
         var result = ProcedureResult()
         for name in lacking.split(separator: ",").map(String.init).sorted() {
-            guard let node = examination.member(NodeName(name)) else { continue }
+            guard let node = examination.deployment.running(NodeName(name)) else { continue }
             var step = RepairStep(
                 finding,
                 on: node.name,

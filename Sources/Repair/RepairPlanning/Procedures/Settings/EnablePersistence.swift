@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Enables persistence on a shard that has none, matching the other shards, or on a master, matching its replica.
 struct EnablePersistence: Procedure {
@@ -12,16 +13,17 @@ struct EnablePersistence: Procedure {
     static let columns: [[String]] = [["master"], ["master", "replica"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.nodeName), let id = master.id else {
+        let deployment = examination.deployment
+        guard let master = deployment.running(finding.row["master"]?.nodeName), let id = master.id else {
             return ProcedureResult()
         }
-        let replica = examination.member(finding.row["replica"]?.nodeName)
-        let others = [replica].compactMap { $0 } + examination.masters.filter { $0.name != master.name }
+        let replica = deployment.running(finding.row["replica"]?.nodeName)
+        let others = [replica].compactMap { $0 } + deployment.masters.filter { $0.name != master.name }
         let example = others.first { Self.saves($0) }
-        let nodes = [master] + (replica == nil ? examination.liveReplicas(of: id) : [])
+        let nodes = [master] + (replica == nil ? deployment.liveReplicas(of: id) : [])
         let changes = nodes.filter { !Self.saves($0) }.flatMap { node in
             ["save", "appendonly"].compactMap { name in
-                let wanted = example.map { $0.config?[name]?.text ?? "" } ?? (name == "appendonly" ? "yes" : nil)
+                let wanted = example.map { $0[name] ?? "" } ?? (name == "appendonly" ? "yes" : nil)
                 return wanted.flatMap { SettingChange(of: name, on: node, to: $0) }
             }
         }
@@ -33,7 +35,7 @@ struct EnablePersistence: Procedure {
         return result
     }
 
-    private static func saves(_ node: NodeSample) -> Bool {
-        node.config?["appendonly"]?.text == "yes" || node.config?["save"]?.text?.isEmpty == false
+    private static func saves(_ node: Server) -> Bool {
+        node["appendonly"] == "yes" || node["save"]?.isEmpty == false
     }
 }

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Ends CLIENT PAUSE on a node that still responds.
 ///
@@ -14,10 +15,10 @@ struct EndPause: Procedure {
     static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName),
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName),
             node.versionNumber >= 60_200,
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
-            [nil, "no-failover"].contains(node.info?["master_failover_state"])
+            !node.isFailingOver
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "unpause the clients", action: .unpause)
         step.verification.resolutionTimeout = .seconds(10)

@@ -1,10 +1,11 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import RuleFormat
 import Rules
-import Samples
 
 /// Enlarges the replication backlog, or the output buffer limit for replicas, on a master and all its peers.
 ///
@@ -20,10 +21,10 @@ struct EnlargeBuffer: Procedure {
     private static let minimumBytes = 1 << 20
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["tunable"]?.nodeName),
+        guard let master = examination.deployment.running(finding.row["tunable"]?.nodeName),
             let setting = finding.row["name"]?.text.flatMap(CheckedSetting.init(named:))
         else { return ProcedureResult() }
-        let servers = examination.peers(of: master)
+        let servers = examination.deployment.peers(of: master)
         let bytes = size(for: finding, on: Set(servers.map(\.name)), in: examination)
         let changes = servers.compactMap { change(of: setting, on: $0, toAtLeast: bytes) }
         guard changes.contains(where: { $0.node == master.name }) else { return ProcedureResult() }
@@ -56,8 +57,8 @@ struct EnlargeBuffer: Procedure {
     }
 
     /// Nil if the buffer is large enough already, or if its size is unknown.
-    private func change(of setting: CheckedSetting, on server: NodeSample, toAtLeast bytes: Int) -> SettingChange? {
-        guard let current = server.config?[setting.rawValue]?.text else { return nil }
+    private func change(of setting: CheckedSetting, on server: Server, toAtLeast bytes: Int) -> SettingChange? {
+        guard let current = server[setting.rawValue] else { return nil }
         var value = Int(current).map { String(max($0, bytes)) }
         if let limit = OutputBufferLimit.list(in: current).first(where: { $0.clientClass == .replica }) {
             // A size of 0 means that there is no limit.

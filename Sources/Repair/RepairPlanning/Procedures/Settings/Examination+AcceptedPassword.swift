@@ -1,6 +1,7 @@
 import ClusterModel
+package import Deployment
 package import Examination
-package import Samples
+package import Gate
 
 extension Examination {
     /// Returns a reference to a known password that all of the nodes accept for a user.
@@ -10,11 +11,11 @@ extension Examination {
     /// (Redis 7.2.11 and 8.8.0, Valkey 9.1.0).
     ///
     /// - Returns: empty text if none of the nodes requires a password; nil if no known password is accepted.
-    package func acceptedPassword(for user: String = "default", at nodes: [NodeSample]) -> CommandWord? {
+    package func acceptedPassword(for user: String = "default", at nodes: [Server]) -> CommandWord? {
         guard let first = nodes.first else { return nil }
         var candidates: [CommandWord] = [.text("")]
         for name in ["requirepass", "masterauth"] {
-            candidates += (nodes + sample.nodes).map { .secret(node: $0.name, name: name, shown: "password") }
+            candidates += (nodes + deployment.queried).map { .secret(node: $0.name, name: name, shown: "password") }
         }
         candidates.append(.secret(node: first.name, name: SecretVault.givenPassword, shown: "password"))
         var tried: Set<Secret> = []
@@ -25,12 +26,12 @@ extension Examination {
     }
 
     /// Whether a node is known to reject clients that do not authenticate.
-    func requiresPassword(_ node: NodeSample) -> Bool {
+    func requiresPassword(_ node: Server) -> Bool {
         if node.hasPasswordHashes, let rules = node.rules(of: "default") { return !rules.isOn || !rules.nopass }
         return node.authRequired == true || vault[node.name, "requirepass"]?.isEmpty == false
     }
 
-    private func isAccepted(_ password: Secret, for user: String, at node: NodeSample) -> Bool {
+    private func isAccepted(_ password: Secret, for user: String, at node: Server) -> Bool {
         if node.hasPasswordHashes { return node.rules(of: user).map { $0.isOn && $0.accepts(password) } ?? false }
         guard user == "default", vault[node.name, "requirepass"] == password else { return false }
         if password.isEmpty { return node.authRequired != true }

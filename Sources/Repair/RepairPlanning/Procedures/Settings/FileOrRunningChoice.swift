@@ -1,23 +1,24 @@
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
-import Samples
 
 /// The two repairs for a server that runs with less persistence, or with more users, than its file has.
 ///
 /// Nothing shows which side is intended: a user may have been added at runtime, or deleted from the file.
 struct FileOrRunningChoice {
     private let save: RepairStep
-    private let server: NodeSample
+    private let server: Server
     private let protections: [ConfigEdits.Protection]
     private let finding: Finding
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
 
     /// Nil if saving the running configuration gives up no protection.
     init?(saving save: RepairStep, files: ConfigEdits, for finding: Finding, in examination: Examination) {
-        protections = files.protections(endedBy: save.action, on: save.node)
-        guard !protections.isEmpty, let server = examination.member(save.node) else { return nil }
+        protections = files.protections(in: save.action.savedFile, on: save.node)
+        guard !protections.isEmpty, let server = examination.deployment.running(save.node) else { return nil }
         self.save = save
         self.server = server
         self.finding = finding
@@ -42,8 +43,8 @@ struct FileOrRunningChoice {
     /// Nil if a password is needed, or if replicas or Sentinels depend on a user that would be deleted.
     private var stepsToMatchFile: [RepairStep]? {
         let requiredUsers =
-            ["default"] + examination.servers.compactMap(\.replicationUser)
-            + examination.copies.sentinels.compactMap(examination.user)
+            ["default"] + deployment.servers.compactMap(\.replicationUser)
+            + deployment.copies.sentinels.compactMap(examination.user)
         var changes: [SettingChange] = []
         var deletions: [RepairStep] = []
         for protection in protections {

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Grants the replication user its permissions on every node, since any may become the master.
 ///
@@ -21,7 +22,7 @@ struct GrantReplication: Procedure {
 
     /// Empty if no node has the user.
     static func steps(for user: String, finding: Finding, in examination: Examination) -> [RepairStep] {
-        let nodes = examination.servers.filter { $0.hasUser(user) != nil }
+        let nodes = examination.deployment.servers.filter { $0.hasUser(user) != nil }
         guard let holder = nodes.first(where: { $0.hasUser(user) == true }) else { return [] }
         var steps: [RepairStep] = []
         for node in nodes where node.hasUser(user) == false {
@@ -36,7 +37,7 @@ struct GrantReplication: Procedure {
         }
         for node in nodes {
             let rules = node.rules(of: user)
-            let usesDualChannel = node.config?["dual-channel-replication-enabled"]?.text == "yes"
+            let usesDualChannel = node["dual-channel-replication-enabled"] == "yes"
             let commands = RequiredPermissions.replication(usesDualChannel: usesDualChannel).commands
             if let rules, rules.isOn, commands.allSatisfy(rules.allows) { continue }
             var step = RepairStep(

@@ -1,6 +1,8 @@
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
 
 /// Lowers min-replicas-to-write to the shard's replica count, if it is higher.
@@ -13,7 +15,7 @@ struct LowerMinReplicas: Procedure {
     static let columns: [[String]] = [["node", "replicas", "wanted"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName),
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName),
             let wanted = finding.row["wanted"]?.integer, let replicas = finding.row["replicas"]?.integer
         else { return ProcedureResult() }
         // Without any replica the limit is working as intended.

@@ -1,9 +1,9 @@
 import ClusterModel
-import Derivations
+import Deployment
 import Diagnosis
 import Examination
+import Gate
 import Localization
-import Samples
 
 /// A half-done change of the password of the ACL user that replicas authenticate as.
 ///
@@ -11,12 +11,13 @@ import Samples
 struct PasswordRotation {
     private let user: String
     private let examination: Examination
+    private var deployment: Deployment { examination.deployment }
 
     /// Nil unless all servers have that user, and no known password is valid on all of them.
     init?(_ examination: Examination) {
-        let users = Set(examination.servers.compactMap(\.replicationUser))
+        let users = Set(examination.deployment.servers.compactMap(\.replicationUser))
         guard users.count == 1, let user = users.first, examination.snapshot == nil else { return nil }
-        let servers = examination.servers
+        let servers = examination.deployment.servers
         guard servers.allSatisfy({ $0.rules(of: user)?.isOn == true && !$0.passwordHashes(of: user).isEmpty }),
             examination.acceptedPassword(for: user, at: servers) == nil
         else { return nil }
@@ -37,7 +38,7 @@ struct PasswordRotation {
             let arguments = ["--replication-password", ShellWord.quoted("\(user)=FILE")]
             return ProcedureResult(options: [RepairOption(title: title, steps: [], arguments: arguments)])
         }
-        let servers = examination.servers
+        let servers = deployment.servers
         let outdated = servers.filter { !$0.hasPassword(password, for: user) }
         guard outdated.count < servers.count else {
             return ProcedureResult(advice: [
@@ -54,7 +55,7 @@ struct PasswordRotation {
         let change = PasswordChange(of: user, to: word, for: finding, in: examination)
         var steps = change.accept(on: outdated)
         steps += change.send(from: servers.filter { $0.replicationUser == user })
-        steps += change.update(examination.copies.sentinels.filter { examination.user(of: $0) == user })
+        steps += change.update(deployment.copies.sentinels.filter { examination.user(of: $0) == user })
         // A password that the updated servers have kept may still be in use.
         let kept = Set(servers.filter { $0.hasPassword(password, for: user) }.flatMap(change.otherHashes))
         steps += change.retire(.allOthers, on: outdated.filter { change.otherHashes(on: $0).isDisjoint(with: kept) })

@@ -1,12 +1,13 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Hosts
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Persists runtime settings that were never in the file.
 ///
@@ -20,7 +21,7 @@ struct PersistRuntimeConfig: Procedure {
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         if let result = planForIncludedFile(finding, in: examination) { return result }
         // Don't persist a value that another finding flags as wrong.
-        guard let node = examination.member(finding.row["node"]?.nodeName), finding.causedBy == nil,
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName), finding.causedBy == nil,
             !mayBeHarmful(finding, in: examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
@@ -34,11 +35,11 @@ struct PersistRuntimeConfig: Procedure {
             )
             return ProcedureResult(options: [RepairOption(title: title, steps: [step])])
         }
-        let files = ConfigEdits(examination.store, language: language)
+        let files = examination.deployment.files
         if let choice = FileOrRunningChoice(saving: step, files: files, for: finding, in: examination) {
             return ProcedureResult(options: choice.options)
         }
-        guard finding.row["is_new"]?.integer != 1, files.mayHaveEditedConfig(node.name)
+        guard finding.row["is_new"]?.integer != 1, files.mayBeEdited(.config, of: node.name) == true
         else { return ProcedureResult(steps: [step]) }
         // The other password may be the first step of a rotation.
         let title = language.localized(
@@ -59,7 +60,8 @@ struct PersistRuntimeConfig: Procedure {
             == 1
         guard name == "masterauth", isOnlyDifference, examination.hosts.localNodes.contains(node),
             vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"],
-            let server = examination.member(node), let accepted = examination.acceptedPassword(at: [server]),
+            let server = examination.deployment.running(node),
+            let accepted = examination.acceptedPassword(at: [server]),
             vault[accepted] == vault[node, name]
         else {
             return ProcedureResult(advice: [
@@ -94,7 +96,7 @@ struct PersistRuntimeConfig: Procedure {
     /// Whether a restart would lock the node out, as its file lacks the passwords of all servers and most other files.
     private func isOnlyFileWithOtherPassword(_ finding: Finding, in examination: Examination) -> Bool {
         guard let name = finding.row["name"]?.text else { return false }
-        let nodes = examination.sample.nodes
+        let nodes = examination.deployment.queried
         let sent = Set(nodes.map { examination.vault[$0.name, "masterauth"] })
         let areAlike =
             sent.count == 1 && !sent.contains(nil) && Set(nodes.map(examination.requiresPassword)).count == 1
@@ -113,18 +115,15 @@ struct PersistUsers: Procedure {
     static let columns: [[String]] = [["is_new", "node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.nodeName), finding.row["is_new"]?.integer == 1 else {
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName),
+            finding.row["is_new"]?.integer == 1
+        else {
             return ProcedureResult()
         }
         var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)
         step.verification.resolutionTimeout = .seconds(10)
-        let files = ConfigEdits(examination.store, language: examination.language)
+        let files = examination.deployment.files
         let choice = FileOrRunningChoice(saving: step, files: files, for: finding, in: examination)
         return choice.map { ProcedureResult(options: $0.options) } ?? ProcedureResult(steps: [step])
     }
-}
-
-extension NodeSample {
-    /// The action that persists its users: ACL SAVE if it has an aclfile, or else CONFIG REWRITE.
-    var saveUsersAction: Action { config?["aclfile"]?.text?.isEmpty == false ? .saveUsers : .rewriteConfig }
 }

@@ -1,6 +1,8 @@
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
 
 /// Sets the timeout on all nodes to more than twice the observed pause, up to half a minute.
@@ -15,7 +17,7 @@ struct RaiseNodeTimeout: Procedure {
         guard pause < 15_000 else { return ProcedureResult() }
         let wanted = (Int(pause) * 2 / 1_000 + 1) * 1_000
         guard wanted <= 30_000 else { return ProcedureResult() }
-        let changes = examination.clusterMembers
+        let changes = examination.deployment.clusterMembers
             .compactMap { SettingChange(of: "cluster-node-timeout", on: $0, to: String(wanted)) }
             .filter { change in change.old.flatMap { Int($0) }.map { $0 < wanted } ?? false }
         let title = "raise the node timeout to tolerate these stalls, at the cost of slower failovers"

@@ -1,11 +1,12 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// Kills the script that blocks a node; if it has written and can't be killed, fails over to a replica.
 struct StopScript: Procedure {
@@ -21,9 +22,9 @@ struct StopScript: Procedure {
         var step = RepairStep(finding, on: node, title: "kill the script", action: action, risk: .disruptive)
         step.impact.warning = finding.rule.language.localized("the client that started the script will get an error")
         step.verification.checks = [Condition(node, kind: .answers)]
-        let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
-        let line = examination.clusterMembers.lazy.compactMap { other in
-            other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
+        let endpoint = examination.deployment.queried.first { $0.name == node }?.endpoint
+        let line = examination.deployment.clusterMembers.lazy.compactMap { other in
+            other.view?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
         let why = "but only if the script can't be killed"
         guard let line, var takeover = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination),

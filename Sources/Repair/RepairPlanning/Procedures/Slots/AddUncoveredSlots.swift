@@ -1,13 +1,13 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
-import GRDB
+import Gate
 import Localization
 import Platform
 import RuleFormat
 import Rules
-import Samples
 
 /// Assigns unowned slots to the master that the evidence points to.
 ///
@@ -17,31 +17,10 @@ struct AddUncoveredSlots: Procedure {
     static let stage = RepairStage.owners
     static let columns: [[String]] = [["slots"]]
 
-    /// A row of `slot_gap` that names an owner.
-    private struct Gap {
-        let slots: ClosedRange<Int>
-        let owner: NodeName
-        let reason: SlotOwnerEvidence
-
-        var ownerHasKeys: Bool { reason == .keys || reason == .hiddenKeys }
-    }
-
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let sql = "SELECT first_slot, last_slot, owner, owner_reason FROM slot_gap WHERE owner IS NOT NULL"
-        let gaps: [Gap]
-        do {
-            gaps = try examination.store.read { db in
-                try Row.fetchAll(db, sql: sql).compactMap { row in
-                    SlotOwnerEvidence(rawValue: row[3]).map { Gap(slots: row[0]...row[1], owner: row[2], reason: $0) }
-                }
-            }
-        } catch {
-            return ProcedureResult(advice: [
-                "The owners of slots \(finding.slots.shortened) can't be read from the scan (\(error)). Run "
-                    + "rcdoctor fix again."
-            ])
-        }
-        let unseen = examination.unseenMasters
+        let deployment = examination.deployment
+        let gaps = deployment.scan.slotGaps
+        let unseen = deployment.unseenMasters
         guard unseen.isEmpty else {
             return ProcedureResult(advice: [
                 "\(unseen.joined(separator: ", ")) can't be queried and may own slots "
@@ -51,7 +30,7 @@ struct AddUncoveredSlots: Procedure {
         }
         var result = ProcedureResult()
         for (owner, gaps) in Dictionary(grouping: gaps, by: \.owner).sorted(by: { $0.key < $1.key }) {
-            if let node = examination.member(owner) { result += give(gaps, to: node, for: finding, in: examination) }
+            if let node = deployment.running(owner) { result += give(gaps, to: node, for: finding, in: examination) }
         }
         // The cluster is down until every slot has an owner, so keys are migrated afterwards.
         let claims = result.steps.filter { $0.move == nil }.checkedTogether()
@@ -59,17 +38,18 @@ struct AddUncoveredSlots: Procedure {
         return result
     }
 
-    private func give(_ gaps: [Gap], to node: NodeSample, for finding: Finding, in examination: Examination)
+    private func give(_ gaps: [ScanRecord.SlotGap], to node: Server, for finding: Finding, in examination: Examination)
         -> ProcedureResult
     {
+        let deployment = examination.deployment
         guard let id = node.id else { return ProcedureResult() }
         let owner = node.name
-        let slotCount = node.nodes?.myself?.slots.count ?? 0
+        let slotCount = node.view?.myself?.slots.count ?? 0
         // Isolated nodes would each claim some slots without learning of each other. A node that has lost its
         // nodes.conf looks like a single-node cluster, but claims only the slots of its keys.
         let ownsMostSlots = slotCount > HashSlot.count * 2 / 3
-        let isComplete = examination.namesWithClusterView.count == 1 && ownsMostSlots
-        let nodeCount = node.nodes?.nodes.count ?? 0
+        let isComplete = deployment.namesWithClusterView.count == 1 && ownsMostSlots
+        let nodeCount = node.view?.nodes.count ?? 0
         guard nodeCount > 1 || isComplete else {
             guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
             let step = RepairStep(
@@ -81,7 +61,7 @@ struct AddUncoveredSlots: Procedure {
             )
             let title = finding.rule.language.localized("make \(owner) a single-node cluster with all slots")
             return ProcedureResult(
-                options: examination.namesWithClusterView.count == 1 ? [RepairOption(title: title, steps: [step])] : [],
+                options: deployment.namesWithClusterView.count == 1 ? [RepairOption(title: title, steps: [step])] : [],
                 advice: [
                     "\(owner) knows no other node, so rcdoctor will not assign slots to it. If the nodes of a "
                         + "cluster have lost their nodes.conf, specify all of them as targets."
@@ -89,7 +69,7 @@ struct AddUncoveredSlots: Procedure {
             )
         }
         // This many slots are not lost by accident: their owner may still be running with the keys.
-        let masters = max(1, examination.masters.count)
+        let masters = max(1, deployment.masters.count)
         let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.ownerHasKeys }
         let advice = shares.map { gap in
             "Slots \(SlotSet(range: gap.slots)) may belong to a master that was removed from the cluster. If "
@@ -107,9 +87,9 @@ struct AddUncoveredSlots: Procedure {
             risk: .disruptive
         )
         // Nodes that still list an old owner learn the new one later.
-        let views = examination.sample.nodes.filter { node in
-            node.state == .answered
-                && node.nodes?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
+        let views = deployment.queried.filter { node in
+            node.isExamined
+                && node.view?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
         }.map(\.name)
         step.guards = views.map { Condition($0, kind: .slotsBelong(slots, to: nil)) }
         step.verification.checks = views.map { Condition($0, kind: .slotsBelong(slots, to: id)) }
@@ -121,22 +101,25 @@ struct AddUncoveredSlots: Procedure {
     /// Keys of these slots at other masters are moved to the new owner.
     private func gather(
         _ slots: SlotSet,
-        at owner: NodeSample,
+        at owner: Server,
         for finding: Finding,
         in examination: Examination
     ) -> [RepairStep] {
-        holders(of: slots, besides: owner.name, in: examination).compactMap { name in
-            guard let holder = examination.member(name) else { return nil }
-            let held = examination.sample.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
+        let deployment = examination.deployment
+        return holders(of: slots, besides: owner.name, in: examination).compactMap { name in
+            guard let holder = deployment.running(name) else { return nil }
+            let held = deployment.scan.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
             let set = SlotSet(held.map { $0.slot...$0.slot })
-            return examination.move(.keys, slots: set, from: holder, to: owner).map {
-                examination.moveStep(finding, title: "migrate the keys in these slots to \(owner.name)", move: $0)
+            return deployment.move(.keys, slots: set, from: holder, to: owner).map {
+                deployment.moveStep(finding, title: "migrate the keys in these slots to \(owner.name)", move: $0)
             }
         }
     }
 
     private func holders(of slots: SlotSet, besides owner: NodeName, in examination: Examination) -> [NodeName] {
-        let holding = examination.sample.slotKeys.filter { slots.contains($0.slot) && $0.keys > 0 && $0.node != owner }
+        let holding = examination.deployment.scan.slotKeys.filter {
+            slots.contains($0.slot) && $0.keys > 0 && $0.node != owner
+        }
         return Set(holding.map(\.node)).sorted()
     }
 

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Closes slots that are open on one side only if no key has moved; otherwise finishes their migration.
 struct CloseOpenSlot: Procedure {
@@ -13,28 +14,29 @@ struct CloseOpenSlot: Procedure {
     static let columns: [[String]] = [["node", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let deployment = examination.deployment
         let named = finding.slots
-        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself,
+        guard let node = deployment.running(finding.row["node"]?.nodeName), let own = node.view?.myself,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
         let isImporting = half.direction == .importing
-        let peer = examination.master(of: half.peer)
+        let peer = deployment.master(of: half.peer)
         let importer = isImporting ? node : peer
-        let others = examination.masters.filter { $0.name != node.name }
-        let foreign = others.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }
+        let others = deployment.masters.filter { $0.name != node.name }
+        let foreign = others.reduce(SlotSet()) { $0.union($1.view?.myself?.slots ?? SlotSet()) }
         var stray = SlotSet()
         var started = SlotSet()
         var unmoved = SlotSet()
         var left = SlotSet()
         var unknown = SlotSet()
         for slot in halves.map(\.slot) {
-            let keys = importer.flatMap { examination.keyCount(in: slot, at: $0.name) }
+            let keys = importer.flatMap { deployment.keyCount(in: slot, at: $0.name) }
             if !isImporting, foreign.contains(slot), !own.slots.contains(slot) {
                 // Another node owns the slot now; only the marker is left, possibly with some keys.
-                if examination.keyCount(in: slot, at: node.name) == 0 { left.insert(slot) } else { stray.insert(slot) }
+                if deployment.keyCount(in: slot, at: node.name) == 0 { left.insert(slot) } else { stray.insert(slot) }
             } else if keys == 0 {
                 unmoved.insert(slot)
-            } else if keys != nil || !isImporting && peer.map({ examination.hidesKeys($0.name, of: slot) }) == true {
+            } else if keys != nil || !isImporting && peer.map({ deployment.hidesKeys($0.name, of: slot) }) == true {
                 // Keys that were moved already sit on the importing side; closing would make them unreachable.
                 if isImporting { stray.insert(slot) } else { started.insert(slot) }
             } else {
@@ -66,8 +68,8 @@ struct CloseOpenSlot: Procedure {
     /// - Parameter empty: nodes that must still hold no key of these slots.
     static func close(
         _ slots: SlotSet,
-        at node: NodeSample,
-        emptyAt empty: [NodeSample],
+        at node: Server,
+        emptyAt empty: [Server],
         why: String,
         for finding: Finding
     ) -> RepairStep {

@@ -1,10 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
 import Localization
 import Rules
-import Samples
 
 /// Resolves an open slot whose migration peer is lost.
 ///
@@ -17,12 +17,13 @@ struct CloseOrphanedSlot: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let named = finding.slots
-        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself, own.isMaster,
+        guard let node = examination.deployment.running(finding.row["node"]?.nodeName), let own = node.view?.myself,
+            own.isMaster,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
         let open = SlotSet(slots: halves.map(\.slot))
-        let masters = examination.masters
-        guard masters.reduce(SlotSet(), { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }) == .all else {
+        let masters = examination.deployment.masters
+        guard masters.reduce(SlotSet(), { $0.union($1.view?.myself?.slots ?? SlotSet()) }) == .all else {
             return ProcedureResult(advice: [
                 "Node \(half.peer.short) is down, and its slots are not served. Restart it with its data, "
                     + "because it may hold keys in \(open.named)."
@@ -30,7 +31,7 @@ struct CloseOrphanedSlot: Procedure {
         }
         var result = ProcedureResult()
         for owner in masters {
-            var unmoved = open.intersection(owner.nodes?.myself?.slots ?? SlotSet())
+            var unmoved = open.intersection(owner.view?.myself?.slots ?? SlotSet())
             let others = masters.filter { $0.name != owner.name }
             let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, in: examination) }
             for holder in others where [owner.name, holder.name].contains(node.name) {
@@ -47,7 +48,7 @@ struct CloseOrphanedSlot: Procedure {
                 why: why,
                 for: finding
             )
-            if half.direction == .migrating, node.nodes?[half.peer] != nil {
+            if half.direction == .migrating, node.view?[half.peer] != nil {
                 step.impact.warning = finding.rule.language.localized(
                     "keys that were already migrated to the lost node will stay unreachable until it returns"
                 )
@@ -58,9 +59,13 @@ struct CloseOrphanedSlot: Procedure {
     }
 
     /// The master with the most keys of a slot; opening the slot shows the keys that a server hides.
-    private static func holder(of slot: Int, among masters: [NodeSample], in examination: Examination) -> NodeName? {
+    private static func holder(of slot: Int, among masters: [Server], in examination: Examination) -> NodeName? {
         masters.map {
-            ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keyCount(in: slot, at: $0.name) ?? 0)
+            (
+                $0.name,
+                examination.deployment.hidesKeys($0.name, of: slot)
+                    ? 1 : examination.deployment.keyCount(in: slot, at: $0.name) ?? 0
+            )
         }
         .filter { $1 > 0 }.max { ($0.1, $1.0) < ($1.1, $0.0) }?.0
     }

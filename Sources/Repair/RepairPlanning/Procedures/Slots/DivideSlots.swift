@@ -1,9 +1,9 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Localization
 import Rules
-import Samples
 
 /// Assigns slots to nodes that know each other but own no slots.
 ///
@@ -15,11 +15,12 @@ struct DivideSlots: Procedure {
     static let columns: [[String]] = [[]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let members = examination.clusterMembers
-        let masters = examination.masters
-        let lines = members.flatMap { $0.nodes?.nodes ?? [] }
+        let deployment = examination.deployment
+        let members = deployment.clusterMembers
+        let masters = deployment.masters
+        let lines = members.flatMap { $0.view?.nodes ?? [] }
         guard lines.allSatisfy(\.slots.isEmpty) else { return ProcedureResult() }
-        if let silent = lines.first(where: { examination.sample.name(of: $0.id) == nil }) {
+        if let silent = lines.first(where: { deployment.name(of: $0.id) == nil }) {
             let name = silent.endpoint?.description ?? silent.id.short
             return ProcedureResult(advice: [
                 finding.rule.language.localized(
@@ -30,7 +31,7 @@ struct DivideSlots: Procedure {
                 )
             ])
         }
-        guard members.allSatisfy({ $0.info?.databases.isEmpty == true }) else {
+        guard members.allSatisfy({ $0.isEmpty }) else {
             let steps = sharesByKeys(in: examination).map { node, slots in
                 FormCluster.assign(
                     slots,
@@ -49,9 +50,9 @@ struct DivideSlots: Procedure {
     }
 
     /// Empty unless the slot of every key is known.
-    private func sharesByKeys(in examination: Examination) -> [(NodeSample, SlotSet)] {
-        let masters = examination.masters.filter { $0.info?.databases.isEmpty == false }
-        let counts = masters.map { (examination.slotKeys[$0.name] ?? [:]).filter { $0.value > 0 } }
+    private func sharesByKeys(in examination: Examination) -> [(Server, SlotSet)] {
+        let masters = examination.deployment.masters.filter { $0.hasKeys }
+        let counts = masters.map { $0.counts.filter { $0.value > 0 } }
         guard !counts.contains(where: \.isEmpty) else { return [] }
         let holders = SlotSet.all.map { slot in
             counts.indices.filter { counts[$0][slot] != nil }.max {

@@ -1,9 +1,10 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import Rules
-import Samples
 
 /// Finishes an interrupted slot migration: sets the missing IMPORTING or MIGRATING state, migrates the remaining keys,
 /// and assigns the slot to the target.
@@ -15,25 +16,26 @@ struct FinishMigration: Procedure {
     static let columns: [[String]] = [["node", "peer", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let source = examination.member(finding.row["node"]?.nodeName),
-            let target = examination.member(finding.row["peer"]?.nodeName)
+        guard let source = examination.deployment.running(finding.row["node"]?.nodeName),
+            let target = examination.deployment.running(finding.row["peer"]?.nodeName)
         else { return ProcedureResult() }
         return Self.steps(finding.slots, from: source, to: target, for: finding, in: examination)
     }
 
     static func steps(
         _ slots: SlotSet,
-        from source: NodeSample,
-        to target: NodeSample,
+        from source: Server,
+        to target: Server,
         for finding: Finding,
         in examination: Examination
     ) -> ProcedureResult {
+        let deployment = examination.deployment
         if slots.isEmpty { return ProcedureResult() }
-        if let objection = examination.partialViewReason {
+        if let objection = deployment.partialViewReason {
             return ProcedureResult(advice: ["\(slots.named): \(objection.text(in: examination.language))"])
         }
-        let isMaster = target.nodes?.myself?.isMaster == true
-        let movable = isMaster ? slots.intersection(source.nodes?.myself?.slots ?? SlotSet()) : SlotSet()
+        let isMaster = target.view?.myself?.isMaster == true
+        let movable = isMaster ? slots.intersection(source.view?.myself?.slots ?? SlotSet()) : SlotSet()
         var result = ProcedureResult()
         if movable != slots {
             result.advice.append(
@@ -41,11 +43,11 @@ struct FinishMigration: Procedure {
                     + "is not the owner or \(target.name) is not a master."
             )
         }
-        guard !movable.isEmpty, let move = examination.move(.slots, slots: movable, from: source, to: target) else {
+        guard !movable.isEmpty, let move = deployment.move(.slots, slots: movable, from: source, to: target) else {
             return result
         }
         // If the target can't accept the keys, abort the migration of the slots in which no key has moved yet.
-        let unstarted = SlotSet(slots: movable.filter { examination.keyCount(in: $0, at: target.name) == 0 })
+        let unstarted = SlotSet(slots: movable.filter { deployment.keyCount(in: $0, at: target.name) == 0 })
         if !unstarted.isEmpty, let refusal = Gate(examination).evaluate(.move(move), on: source.name).refusal {
             result.steps = [source, target].map { node in
                 var step = RepairStep(
@@ -61,7 +63,7 @@ struct FinishMigration: Procedure {
             return result
         }
         result.steps.append(
-            examination.moveStep(
+            deployment.moveStep(
                 finding,
                 title: "finish the migration: move the remaining keys, then reassign the slot",
                 move: move

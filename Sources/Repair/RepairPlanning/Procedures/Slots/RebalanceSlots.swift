@@ -1,5 +1,6 @@
 import Diagnosis
 import Examination
+import Gate
 package import RuleFormat
 
 /// Assigns every master an equal share of the slots, empty masters included, as `rcdoctor rebalance` does.

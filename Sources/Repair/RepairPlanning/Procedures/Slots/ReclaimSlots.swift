@@ -1,10 +1,11 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import RuleFormat
 import Rules
-import Samples
 
 /// Makes an owner reclaim slots that it dropped while all other nodes still assign them to it.
 ///
@@ -16,17 +17,18 @@ struct ReclaimSlots: Procedure {
     static let columns: [[String]] = [["keys", "node", "observers", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let deployment = examination.deployment
         guard let name = finding.row["node"]?.nodeName, let text = finding.row["slots"]?.text,
             let slots = SlotSet(text: text),
-            let node = examination.member(name), let id = node.id
+            let node = deployment.running(name), let id = node.id
         else { return ProcedureResult() }
-        if let objection = examination.partialViewReason {
+        if let objection = deployment.partialViewReason {
             return ProcedureResult(advice: [
                 "Slots \(text) can't be repaired yet. \(objection.text(in: examination.language))"
             ])
         }
-        let claimants = examination.sample.nodes.filter { node in
-            node.id != id && node.nodes?.myself.map { !$0.slots.intersection(slots).isEmpty } == true
+        let claimants = deployment.queried.filter { node in
+            node.id != id && node.view?.myself.map { !$0.slots.intersection(slots).isEmpty } == true
         }
         guard claimants.isEmpty else {
             return ProcedureResult(advice: [
@@ -44,7 +46,7 @@ struct ReclaimSlots: Procedure {
             ])
         }
         // If the node assigns the slots to another node, correct that without ever leaving them unassigned.
-        let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
+        let unowned = (node.view?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
         let title = "claim the slots that the other nodes already attribute to this node"
         var handed: [RepairStep] = []
         var steps: [RepairStep] = []
@@ -74,18 +76,19 @@ struct ReclaimSlots: Procedure {
     ///
     /// A reshard stopped after the source released the slot and before the target claimed it. If the source reclaimed
     /// the slot, clients would find it empty.
-    private func successor(of slot: Int, from node: NodeSample, in examination: Examination) -> NodeSample? {
-        guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
-            let successor = examination.sample.nodes.first(where: { $0.id == target }),
-            (examination.keyCount(in: slot, at: successor.name) ?? 0) > 0,
-            (examination.keyCount(in: slot, at: node.name) ?? 0) == 0
+    private func successor(of slot: Int, from node: Server, in examination: Examination) -> Server? {
+        let deployment = examination.deployment
+        guard let target = node.view?.nodes.first(where: { $0.slots.contains(slot) })?.id,
+            let successor = deployment.queried.first(where: { $0.id == target }),
+            (deployment.keyCount(in: slot, at: successor.name) ?? 0) > 0,
+            (deployment.keyCount(in: slot, at: node.name) ?? 0) == 0
         else { return nil }
         return successor
     }
 
     private func handOver(
         _ slot: Int,
-        to successor: NodeSample,
+        to successor: Server,
         id: NodeID,
         for finding: Finding,
         in examination: Examination
@@ -104,7 +107,7 @@ struct ReclaimSlots: Procedure {
     }
 
     private func views(_ examination: Examination) -> [NodeName] {
-        examination.sample.nodes.filter { $0.state == .answered }.map(\.name)
+        examination.deployment.queried.filter { $0.isExamined }.map(\.name)
     }
 
     /// Ranks by key count, then by the number of nodes that report this owner, then by name.

@@ -1,10 +1,11 @@
 import ClusterModel
+import Deployment
 import Diagnosis
 import Examination
 import Facts
+import Gate
 import RuleFormat
 import Rules
-import Samples
 
 /// Settles who owns slots that two masters claim, or that some nodes assign to another node.
 ///
@@ -16,20 +17,21 @@ struct ResolveSlotOwnership: Procedure {
     static let columns: [[String]] = [["node", "other", "slots"], ["observer", "owner", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let deployment = examination.deployment
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }
         // An isolated node that claims some slots is rejoined or cleared by `ClearForeignNode`.
-        let views = finding.nodes.compactMap { examination.member($0)?.nodes }
+        let views = finding.nodes.compactMap { deployment.running($0)?.view }
         if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
-        if let objection = examination.partialViewReason {
+        if let objection = deployment.partialViewReason {
             return ProcedureResult(advice: [
                 "Slots \(slots.shortened) can't be repaired yet. \(objection.text(in: examination.language))"
             ])
         }
-        if let owner = examination.member(finding.row["owner"]?.nodeName) {
+        if let owner = deployment.running(finding.row["owner"]?.nodeName) {
             return agree(finding, in: examination, slots: slots, owner: owner)
         }
-        guard let node = examination.member(finding.row["node"]?.nodeName),
-            let other = examination.member(finding.row["other"]?.nodeName)
+        guard let node = deployment.running(finding.row["node"]?.nodeName),
+            let other = deployment.running(finding.row["other"]?.nodeName)
         else { return ProcedureResult() }
         return resolveConflict(finding, in: examination, slots: slots, node: node, other: other)
     }
@@ -39,19 +41,20 @@ struct ResolveSlotOwnership: Procedure {
         _ finding: Finding,
         in examination: Examination,
         slots: SlotSet,
-        owner: NodeSample
+        owner: Server
     ) -> ProcedureResult {
+        let deployment = examination.deployment
         guard let id = owner.id else { return ProcedureResult() }
         var steps = [bump(finding, on: owner)]
-        if let observer = examination.member(finding.row["observer"]?.nodeName),
-            observer.nodes?.myself?.isMaster == true,
+        if let observer = deployment.running(finding.row["observer"]?.nodeName),
+            observer.view?.myself?.isMaster == true,
             observer.name != owner.name
         {
             let held = SlotSet(
-                slots.filter { (examination.keyCount(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
+                slots.filter { (deployment.keyCount(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
             )
-            if !held.isEmpty, let move = examination.move(.keys, slots: held, from: observer, to: owner) {
-                var step = examination.moveStep(
+            if !held.isEmpty, let move = deployment.move(.keys, slots: held, from: observer, to: owner) {
+                var step = deployment.moveStep(
                     finding,
                     title: "migrate the keys in these slots to \(owner.name)",
                     move: move
@@ -75,7 +78,7 @@ struct ResolveSlotOwnership: Procedure {
             }
         }
         if var last = steps.popLast() {
-            last.verification.checks = examination.clusterMembers.map {
+            last.verification.checks = deployment.clusterMembers.map {
                 Condition($0.name, kind: .slotsBelong(slots, to: id))
             }
             last.verification.timeout = .seconds(20)
@@ -88,17 +91,18 @@ struct ResolveSlotOwnership: Procedure {
         _ finding: Finding,
         in examination: Examination,
         slots: SlotSet,
-        node: NodeSample,
-        other: NodeSample
+        node: Server,
+        other: Server
     ) -> ProcedureResult {
-        let epochs = (node.nodes?.myself?.configEpoch ?? 0, other.nodes?.myself?.configEpoch ?? 0)
+        let deployment = examination.deployment
+        let epochs = (node.view?.myself?.configEpoch ?? 0, other.view?.myself?.configEpoch ?? 0)
         var (winner, loser) = epochs.0 > epochs.1 ? (node, other) : (other, node)
         // A node that the cluster has removed still lists the members, and its epoch is irrelevant.
         let removed = [(node, other), (other, node)].first { one, two in
-            guard let id = one.id, let otherID = two.id, two.nodes?[id] == nil, one.nodes?[otherID] != nil else {
+            guard let id = one.id, let otherID = two.id, two.view?[id] == nil, one.view?[otherID] != nil else {
                 return false
             }
-            return examination.masters.count { $0.nodes?[id] == nil } > 1
+            return deployment.masters.count { $0.view?[id] == nil } > 1
         }
         if let removed { (loser, winner) = removed }
         let held = (keys(of: slots, at: winner, in: examination), keys(of: slots, at: loser, in: examination))
@@ -112,26 +116,26 @@ struct ResolveSlotOwnership: Procedure {
             swap(&winner, &loser)
             result.steps.append(bump(finding, on: winner))
         }
-        if let move = examination.move(.keys, slots: slots, from: loser, to: winner), let id = winner.id {
-            var step = examination.moveStep(
+        if let move = deployment.move(.keys, slots: slots, from: loser, to: winner), let id = winner.id {
+            var step = deployment.moveStep(
                 finding,
                 title: "migrate the keys to \(winner.name), then release the slots",
                 move: move
             )
             // Only nodes that know the winner can confirm the result; the rivals may not know each other.
-            let observers = examination.clusterMembers.filter { $0.nodes?[id] != nil }
+            let observers = deployment.clusterMembers.filter { $0.view?[id] != nil }
             step.verification.checks = observers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             result.steps.append(step)
         }
         return result
     }
 
-    private func keys(of slots: SlotSet, at node: NodeSample, in examination: Examination) -> Int? {
+    private func keys(of slots: SlotSet, at node: Server, in examination: Examination) -> Int? {
         var sum = 0
         for slot in slots {
-            guard let keys = examination.keyCount(in: slot, at: node.name) else {
+            guard let keys = examination.deployment.keyCount(in: slot, at: node.name) else {
                 // A node with an empty keyspace has no keys in these slots.
-                if node.info?.entries(in: "keyspace").isEmpty == true { return 0 }
+                if node.isEmpty { return 0 }
                 return nil
             }
             sum += keys
@@ -139,7 +143,7 @@ struct ResolveSlotOwnership: Procedure {
         return sum
     }
 
-    private func bump(_ finding: Finding, on node: NodeSample) -> RepairStep {
+    private func bump(_ finding: Finding, on node: Server) -> RepairStep {
         let step = RepairStep(
             finding,
             on: node.name,
