@@ -41,7 +41,7 @@ import Testing
 
     @Test("only the parsers of commands make a peer address without naming its receiver")
     func peerAddresses() async throws {
-        let parsers = ["Action", "SlotMove"].map { "Repair/RepairPlanning/Plan/\($0).swift" }
+        let parsers = ["Action", "SlotMove"].map { "Repair/Gate/Actions/\($0).swift" }
         try await expectMatches(of: "parsedFromCommand:", onlyIn: parsers)
     }
 

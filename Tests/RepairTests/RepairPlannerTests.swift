@@ -156,6 +156,7 @@ import Testing
         for port in 9001...9006 { (cluster[port].requirepass, cluster[port].masterauth) = ("s3cr3t", "s3cr3t") }
         // The sample lists no ACL users, and requirepass decides only before 6.0.
         for port in 9001...9006 { cluster[port].version = "5.0.14" }
+        for port in [9001, 9004] { cluster[port].infoLines = ["master_replid:aa", "master_repl_offset:14"] }
         if isRefused { for port in 9001...9003 { cluster[port].masterauth = "s3cr3t-old" } }
         let made = try Examining(
             cluster,

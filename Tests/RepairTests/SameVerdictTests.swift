@@ -168,10 +168,10 @@ import Testing
         )
     }
 
-    /// The plan of `rcdoctor set` or `rcdoctor failover`; for other commands, the review that every maintenance plan ends with.
+    /// The plan of `rcdoctor set` or `rcdoctor drain`; for other commands, the review that every maintenance plan ends with.
     private func request(_ change: Change, in examination: Examination) throws -> RepairPlan {
         if case .failover = change.action {
-            return (try? Maintenance.failover(NodeSelection(nodes: [change.node])).plan(in: examination)) ?? .empty
+            return (try? Maintenance.drain(NodeSelection(nodes: ["127.0.0.1:9001"])).plan(in: examination)) ?? .empty
         }
         guard case .set(let name, .text(let value)) = change.action, CheckedSetting(named: name) != nil else {
             return PlanReview(of: RepairPlan(steps: [requestedStep(change)]), in: examination).plan

@@ -1,3 +1,4 @@
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -113,6 +114,7 @@ struct SimulatedRepair {
         if findingRemains { return try Examining(servers.cluster).examination }
         let (sample, store) = (LiveSample(nodes: servers.cluster.samples), try FactStore())
         try sample.write(to: store)
+        try Derivations.run(on: store)
         let diagnosis = try Diagnosis(outcomes: [], store: store)
         var examination = Examination(
             store: store,

@@ -1,7 +1,6 @@
 package import ClusterModel
 import ConfigFiles
 package import Deployment
-import Derivations
 package import Diagnosis
 package import Facts
 package import HostAccess

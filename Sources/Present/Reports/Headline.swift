@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Diagnosis
 import Facts
 package import Localization

@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 package import Diagnosis
 package import Foundation
 package import History

@@ -1,7 +1,6 @@
 import ClusterModel
 import Facts
 import Nodes
-import Platform
 import Samples
 import ServerConnection
 

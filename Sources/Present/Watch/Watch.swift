@@ -6,7 +6,6 @@ import Facts
 package import Foundation
 package import History
 import Nodes
-import Platform
 import Reports
 import RuleFormat
 import Rules

@@ -56,8 +56,9 @@ package struct SampleCluster: Sendable {
         )
         sample.nodes = ClusterNodes.parse(nodes(seenBy: member))
         sample.info = InfoText(info(of: member))
+        let knownCount = members.count - member.forgotten.count
         sample.clusterInfo = ClusterInfo.parse(
-            "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_known_nodes:\(members.count)"
+            "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_known_nodes:\(knownCount)"
         )
         sample.config = ConfigReply(pairs: [
             ("requirepass", member.requirepass), ("masterauth", member.masterauth), ("cluster-node-timeout", "15000"),

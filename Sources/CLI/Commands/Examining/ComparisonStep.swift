@@ -1,8 +1,6 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Diagnosis
-import Examination
 import Localization
 import RepairPlanning
 import Reports

@@ -8,7 +8,6 @@ import Nodes
 import RepairExecution
 import RepairPlanning
 import RuleFormat
-import Samples
 
 /// Carries out a request: confirms its plan, runs it, and plans again until the goal is reached.
 ///

@@ -5,7 +5,6 @@ import Localization
 import Platform
 import RepairPlanning
 import Rules
-import Samples
 import Synchronization
 
 /// How much of the slot migrations of a plan is done, and how long the rest will take at the same pace.

@@ -2,7 +2,6 @@ import ArgumentParser
 import Capture
 import ClusterModel
 import Deployment
-import Derivations
 import Examination
 import Foundation
 import History

@@ -1,4 +1,3 @@
-import ClusterModel
 import Facts
 
 /// Whether one dataset contains all the data of another, ordered from worst to best.

@@ -1,7 +1,6 @@
 package import ClusterModel
 import Facts
 package import GRDB
-import Platform
 
 /// What CONFIG REWRITE and ACL SAVE would change in the files of running servers.
 ///

@@ -51,7 +51,7 @@ package struct ScanRecord: Sendable {
     /// The commands that each node lacks, or has rejected during the scan.
     private(set) var refusedCommands: [NodeName: [RefusedCommand]] = [:]
     private(set) var aliases: [Alias] = []
-    private(set) var isOutsideCluster = false
+    private(set) var isOutsideCluster = true
 
     init() {}
 

@@ -1,6 +1,5 @@
 package import ClusterModel
 import Facts
-import Samples
 
 /// The members of a cluster or a replication group, as the nodes that responded describe them.
 extension Deployment {

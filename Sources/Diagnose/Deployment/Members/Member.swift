@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Facts
-import Samples
 
 /// A server known to the reachable nodes, with the reason why it does not respond.
 package struct Member: Equatable, Sendable {

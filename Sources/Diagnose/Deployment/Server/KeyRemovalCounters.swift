@@ -1,5 +1,4 @@
 package import ClusterModel
-import Samples
 
 /// A server's counters of legitimately removed keys.
 package struct KeyRemovalCounters: Sendable {

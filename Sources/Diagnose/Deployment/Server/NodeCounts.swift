@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Samples
 
 /// The numbers of nodes in the summaries of `status` and `scan`; a node that is down counts in its last known role.
 package struct NodeCounts: Sendable {

@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Facts
 package import GRDB
-import Samples
 
 /// Which slots or replication groups can't be read, can't be written, or have no working failover.
 ///

@@ -1,6 +1,5 @@
 import ClusterModel
 import Facts
-import Samples
 
 extension Deployment {
     /// Follows a client on this host to a master, through the slot map or the answer of the Sentinels.

@@ -1,7 +1,6 @@
 package import Deployment
 package import Facts
 import GRDB
-import Samples
 
 /// Derives the datasets of each shard, and which dataset contains which.
 package enum CopyDerivation {

@@ -3,7 +3,6 @@ import Diagnosis
 import Localization
 import RuleFormat
 import Rules
-import Samples
 
 /// The report as a self-contained HTML page that works offline and without JavaScript.
 package struct HTMLReport {

@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import Localization
 import Rules
 

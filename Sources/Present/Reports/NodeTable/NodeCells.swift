@@ -1,10 +1,8 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Facts
 import Localization
 import Rules
-import Samples
 
 /// The node table in words, for the terminal and HTML; the texts are not yet escaped.
 struct NodeCells {

@@ -1,11 +1,9 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Facts
 package import Localization
 import RuleFormat
 import Rules
-import Samples
 import UserText
 
 // MARK: - Terminal

@@ -1,6 +1,5 @@
 import ClusterModel
 package import Deployment
-import Derivations
 package import Facts
 package import Rules
 package import Samples

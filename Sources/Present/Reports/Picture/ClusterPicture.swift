@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import Facts
 import GRDB
 import Rules

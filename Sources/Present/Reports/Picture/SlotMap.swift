@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import Facts
 
 /// The state of all slots, without the rest of the picture.

@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import GRDB
 
 /// Adjacent slots in the same state.

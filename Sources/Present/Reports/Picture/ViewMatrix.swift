@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import GRDB
 
 /// Each node's view of the other members; observers with identical views share a row.

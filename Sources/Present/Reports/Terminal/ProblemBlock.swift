@@ -2,7 +2,6 @@ import ClusterModel
 package import Diagnosis
 import Localization
 import RuleFormat
-import Samples
 import UserText
 
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.

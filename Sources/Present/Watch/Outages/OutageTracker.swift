@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Facts
 import Foundation
 import History

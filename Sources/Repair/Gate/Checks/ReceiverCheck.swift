@@ -1,7 +1,6 @@
 import ClusterModel
 import Deployment
 import Facts
-import Localization
 
 /// Checks that a server which gets keys by planned work keeps them as well as their holder, and serves its clients.
 ///

@@ -1,5 +1,4 @@
 import ClusterModel
-import Diagnosis
 package import Localization
 import RuleFormat
 

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Deployment
 package import Facts
 package import Localization
 import Rules

@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Deployment
 import Facts
-import Localization
 
 /// A new value of one setting on one server, with its place in the order and its checks.
 ///

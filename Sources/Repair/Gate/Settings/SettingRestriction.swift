@@ -1,4 +1,3 @@
-import ClusterModel
 import Localization
 
 /// Why `rcdoctor set` leaves a setting alone, whatever its value.

@@ -1,4 +1,3 @@
-import ClusterModel
 import Deployment
 
 /// A part of a server's running configuration that a rewrite saves.

@@ -8,9 +8,7 @@ package import Nodes
 import Platform
 package import RepairPlanning
 import Rules
-import Samples
 package import SavedData
-import ServerConnection
 import Synchronization
 
 /// Carries out a `BackupPlan`: fetches an RDB file for each shard, and checks that the files fit together.

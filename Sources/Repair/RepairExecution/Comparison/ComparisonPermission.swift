@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 
 /// What the comparisons of one run may do besides reading; at first, nothing.
 struct ComparisonPermission {

@@ -1,12 +1,10 @@
 import ClusterModel
 package import Deployment
-import Derivations
 package import Examination
 package import Facts
 import Foundation
 import Localization
 package import Nodes
-import Platform
 import RepairPlanning
 
 /// Compares the contents of the datasets that replication IDs don't relate, and keeps the results of one run.

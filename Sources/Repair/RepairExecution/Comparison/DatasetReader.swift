@@ -1,7 +1,6 @@
 import ClusterModel
 import ConfigFiles
 import Deployment
-import Derivations
 import Examination
 import Facts
 import GRDB
@@ -9,7 +8,6 @@ import HostAccess
 import Hosts
 import Keyspace
 import Localization
-import RepairPlanning
 import Rules
 import Samples
 import SavedData

@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Synchronization
 
 /// The datasets that a round of a repair has backed up, in their state at that time.

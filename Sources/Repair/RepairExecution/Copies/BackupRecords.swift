@@ -1,6 +1,5 @@
 package import ClusterModel
 import Deployment
-import Derivations
 package import Examination
 package import Foundation
 import Gate

@@ -1,4 +1,3 @@
-import ClusterModel
 package import Examination
 import Gate
 package import Nodes

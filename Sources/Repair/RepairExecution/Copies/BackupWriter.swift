@@ -3,7 +3,6 @@ import Foundation
 package import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// A backup that was saved before a step could overwrite the data.
 package struct SavedBackup: Sendable, Codable {

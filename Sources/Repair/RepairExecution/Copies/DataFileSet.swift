@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import Facts
 import Platform
 import RESP

@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Gate
-import Platform
 package import RepairPlanning
 
 /// Edits that a server has not loaded from its files can't be preserved.

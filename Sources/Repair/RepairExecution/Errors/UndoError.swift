@@ -1,7 +1,6 @@
 package import Gate
 import Localization
 import Platform
-import RepairPlanning
 
 /// Why a step can't be undone.
 package enum UndoError: Error {

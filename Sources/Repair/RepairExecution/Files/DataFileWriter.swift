@@ -3,7 +3,6 @@ import Deployment
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// Makes a server write its dataset to disk, and waits until INFO shows that it has.
 struct DataFileWriter {

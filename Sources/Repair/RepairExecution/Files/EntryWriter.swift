@@ -3,7 +3,6 @@ import Deployment
 import Foundation
 import Platform
 import RESP
-import RepairPlanning
 
 /// Saves single entries of a running server in its files.
 ///

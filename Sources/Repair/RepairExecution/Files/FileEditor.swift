@@ -2,7 +2,6 @@ import ClusterModel
 import Deployment
 import Foundation
 import Gate
-import RepairPlanning
 
 /// Applies a step to the contents of a file, leaving all other bytes unchanged.
 enum FileEditor {

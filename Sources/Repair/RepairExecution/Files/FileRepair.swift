@@ -2,7 +2,6 @@ import ClusterModel
 import Foundation
 package import Gate
 import Platform
-import RepairPlanning
 
 /// Carries out file edits: each is journaled, the file is backed up, and an atomic rename replaces it.
 package struct FileRepair: Sendable {

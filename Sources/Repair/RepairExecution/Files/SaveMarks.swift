@@ -4,8 +4,6 @@ package import Examination
 package import Gate
 package import Nodes
 import RESP
-import RepairPlanning
-import Samples
 
 /// Shows, without access to a server's files, that rcdoctor has saved the last change of its settings or users.
 ///

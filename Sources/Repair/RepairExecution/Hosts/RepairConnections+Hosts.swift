@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Facts
 import Foundation
 import Gate
@@ -8,7 +7,6 @@ import HostAccess
 import Nodes
 import Platform
 import RESP
-import RepairPlanning
 import SavedData
 
 /// Work on the hosts of nodes.

@@ -3,7 +3,6 @@ import Foundation
 import Gate
 import HostAccess
 import Platform
-import RepairPlanning
 
 /// A shell operation that a repair runs on a host: a function of `repairs.sh` with its arguments.
 ///

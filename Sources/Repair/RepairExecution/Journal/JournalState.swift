@@ -2,7 +2,6 @@ package import ClusterModel
 import Deployment
 package import Examination
 import Localization
-import Nodes
 package import RepairPlanning
 import Samples
 

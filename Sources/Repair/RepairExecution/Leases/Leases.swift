@@ -1,10 +1,8 @@
 package import ClusterModel
 import Deployment
 package import Examination
-import Facts
 package import Nodes
 import Platform
-import Samples
 
 /// Reads and changes the leases by which a drain tells other commands that some nodes may be stopped at any moment.
 package struct Leases: Sendable {

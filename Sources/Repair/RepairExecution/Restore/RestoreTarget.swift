@@ -1,10 +1,8 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Examination
 import Keyspace
 import RepairPlanning
-import Samples
 
 /// A master that a restore writes to, and what it accepts.
 struct RestoreTarget: Sendable {

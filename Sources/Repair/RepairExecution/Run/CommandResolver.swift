@@ -1,7 +1,6 @@
 import ClusterModel
 import Gate
 import RESP
-import RepairPlanning
 
 /// Builds the command of a step, whose plan has only placeholders for passwords, ACL rules and library code.
 struct CommandResolver: Sendable {

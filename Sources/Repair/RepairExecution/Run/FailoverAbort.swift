@@ -1,5 +1,4 @@
 import ClusterModel
-import Deployment
 import Gate
 import Platform
 import RESP

@@ -1,11 +1,9 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Examination
 import Facts
 import Gate
 import Hosts
-import Localization
 import Platform
 import RESP
 import RepairPlanning

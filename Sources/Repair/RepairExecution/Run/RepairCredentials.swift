@@ -4,8 +4,6 @@ import Examination
 import HostAccess
 import Nodes
 import RESP
-import RepairPlanning
-import Samples
 
 /// The users and passwords with which a repair authenticates, while its own steps may change the passwords.
 struct RepairCredentials: Sendable {

@@ -1,5 +1,4 @@
 import Deployment
-import Derivations
 import Gate
 import Platform
 import RepairPlanning

@@ -5,7 +5,6 @@ import Facts
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 import Samples
 
 /// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.

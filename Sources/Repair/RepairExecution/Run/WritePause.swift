@@ -1,6 +1,5 @@
 import ClusterModel
 import Deployment
-import Derivations
 import Gate
 import Platform
 import RESP

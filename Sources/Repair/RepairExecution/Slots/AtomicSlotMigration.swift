@@ -3,7 +3,6 @@ import Deployment
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// Uses atomic slot migration (Valkey 9.0+, CLUSTER MIGRATESLOTS), which opens no slots, changes the owner once at the
 /// end, and does not block clients on big keys.

@@ -1,7 +1,6 @@
 import ClusterModel
 import Gate
 import Platform
-import RepairPlanning
 
 /// Waits until the replicas of a master have the keys that it has imported.
 ///

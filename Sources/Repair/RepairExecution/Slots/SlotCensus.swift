@@ -4,8 +4,6 @@ package import Examination
 package import Nodes
 import Platform
 import RESP
-import RepairPlanning
-import Samples
 
 /// Counts and measures the keys of each slot, once for all scans of a command; a migration does not change the result.
 package actor SlotCensus {

@@ -2,7 +2,6 @@ import ClusterModel
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// Runs a ``SlotMove`` with SETSLOT and MIGRATE, one window of slots at a time, or delegates it to `AtomicSlotMigration`.
 ///

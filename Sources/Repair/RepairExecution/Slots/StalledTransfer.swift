@@ -3,7 +3,6 @@ import Deployment
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// Cuts off what a MIGRATE that has timed out has left on its way to the target.
 ///

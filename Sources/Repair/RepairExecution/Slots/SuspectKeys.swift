@@ -1,8 +1,6 @@
 import ClusterModel
 import Deployment
 import Gate
-import RESP
-import RepairPlanning
 import Synchronization
 
 /// Collects the keys that a migration may have brought back after clients had deleted them.

@@ -2,7 +2,6 @@ import ClusterModel
 import Gate
 import Platform
 import RESP
-import RepairPlanning
 
 /// Keeps the target of a slot migration from deleting the migrated keys, on Redis 7.0.13 to 7.2.3.
 ///

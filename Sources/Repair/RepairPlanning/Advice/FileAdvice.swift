@@ -1,8 +1,5 @@
-import ClusterModel
 import Diagnosis
-import Examination
 import Gate
-import Localization
 import RuleFormat
 
 /// The checks and the commands of advice that changes a server's files.

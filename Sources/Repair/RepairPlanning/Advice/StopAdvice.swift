@@ -4,7 +4,6 @@ import Examination
 import Facts
 import Gate
 import Localization
-import Platform
 import RuleFormat
 
 /// Applies the checks of `ok-to-stop` to advice that stops or restarts a server.

@@ -3,7 +3,6 @@ import Deployment
 import Diagnosis
 package import Examination
 package import Gate
-import RuleFormat
 
 /// Chooses the servers from which `rcdoctor backup` fetches the RDB file of each shard.
 package struct BackupPlan: Sendable {

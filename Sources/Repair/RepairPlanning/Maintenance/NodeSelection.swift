@@ -2,8 +2,6 @@ package import ClusterModel
 import Deployment
 import Diagnosis
 package import Examination
-import Facts
-import Gate
 import Hosts
 import Platform
 import Rules

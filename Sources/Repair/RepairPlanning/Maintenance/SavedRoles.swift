@@ -1,8 +1,5 @@
 import ClusterModel
 import Deployment
-import Examination
-import Facts
-import Platform
 
 /// Whether the servers outside a cluster would keep their roles after a restart.
 struct SavedRoles {

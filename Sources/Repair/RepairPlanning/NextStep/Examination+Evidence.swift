@@ -17,7 +17,7 @@ extension Examination {
         else { return nil }
         let unread = findings.compactMap(\.nodes.first).withoutDuplicates.filter { node in
             node.endpoint?.isOnlyLocal == false && !hosts.canAccessHost(of: node)
-                && deployment.running(node)?.service == nil
+                && deployment.running(node)?.managedService == nil
         }
         guard !unread.isEmpty else { return nil }
         let text = language.localized(

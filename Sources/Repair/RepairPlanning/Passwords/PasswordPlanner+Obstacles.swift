@@ -7,7 +7,6 @@ import Gate
 import HostAccess
 import Hosts
 import Localization
-import Platform
 import RuleFormat
 
 /// The reasons to refuse a password change.

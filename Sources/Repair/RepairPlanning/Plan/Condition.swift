@@ -1,7 +1,6 @@
 package import ClusterModel
 package import Gate
 import Localization
-import RESP
 
 /// Something that must hold at a node: before a step (guard) or after it (check).
 ///

@@ -103,7 +103,7 @@ struct FindingPlanner {
 
         var proposal = review.reviewed(fixes, for: finding)
         // `--only` can't act on a managed service, so use the default option; its steps become advice later.
-        let isManaged = finding.nodes.contains { examination.deployment.running($0)?.service != nil }
+        let isManaged = finding.nodes.contains { examination.deployment.running($0)?.managedService != nil }
         if isManaged, let defaultOption = proposal.options.first(where: \.isDefault) {
             proposal.steps = defaultOption.steps
             proposal.options = []

@@ -3,7 +3,6 @@ import Deployment
 import Examination
 import Gate
 import Localization
-import RuleFormat
 
 /// Gives the nodes of `--add` their roles, and plans how they join.
 struct Enlargement {

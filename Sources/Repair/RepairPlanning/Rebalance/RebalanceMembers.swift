@@ -1,7 +1,6 @@
 import ClusterModel
 import Deployment
 import Examination
-import Gate
 
 /// The nodes of a rebalance, by what becomes of them; some may have joined or left in an earlier run.
 struct RebalanceMembers {

@@ -3,7 +3,6 @@ import Deployment
 import Diagnosis
 import Examination
 import Facts
-import Platform
 import RuleFormat
 
 /// An automatic failover that is under way, and that can succeed.

@@ -1,7 +1,6 @@
 import ClusterModel
 import Gate
 import Localization
-import Platform
 
 /// Why the request for a handover, a password change or an upgrade has no complete plan.
 enum RequestObstacle: Refusal {

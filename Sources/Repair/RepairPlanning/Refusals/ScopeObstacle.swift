@@ -1,7 +1,6 @@
 import ClusterModel
 import Gate
 import Localization
-import Platform
 
 /// Why a change of all members would miss some of them.
 enum ScopeObstacle: Refusal {

@@ -7,7 +7,6 @@ import Gate
 import HostAccess
 import Hosts
 import Localization
-import Platform
 
 extension RepairPlan {
     /// Keeps the passwords of each server's command line out of its config file; a part of ``PlanReview``.

@@ -1,9 +1,7 @@
 import ClusterModel
 import Deployment
 import Examination
-import Facts
 import Gate
-import Localization
 
 /// Plans `rcdoctor persist`: each server saves the settings and users that its files lack, or may lack.
 struct PersistPlanner {

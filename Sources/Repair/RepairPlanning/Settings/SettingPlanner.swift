@@ -1,7 +1,6 @@
 import ClusterModel
 import Deployment
 import Examination
-import Facts
 import Gate
 import HostAccess
 import Hosts

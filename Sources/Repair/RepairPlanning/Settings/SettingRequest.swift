@@ -2,7 +2,6 @@ package import ClusterModel
 import Deployment
 package import Examination
 import Gate
-import UserText
 
 /// What `rcdoctor set` was asked to do.
 package struct SettingRequest: Sendable, Hashable, Codable {

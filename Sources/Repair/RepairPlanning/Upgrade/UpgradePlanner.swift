@@ -2,7 +2,6 @@ package import ClusterModel
 import Deployment
 import Diagnosis
 package import Examination
-import Gate
 import Localization
 import RuleFormat
 

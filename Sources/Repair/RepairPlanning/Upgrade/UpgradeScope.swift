@@ -1,7 +1,6 @@
 import ClusterModel
 import Deployment
 import Examination
-import Facts
 import Localization
 
 /// The servers and the target of an upgrade, which all parts of its plan refer to.

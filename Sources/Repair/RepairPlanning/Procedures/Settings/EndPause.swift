@@ -1,4 +1,3 @@
-import ClusterModel
 import Deployment
 import Diagnosis
 import Examination

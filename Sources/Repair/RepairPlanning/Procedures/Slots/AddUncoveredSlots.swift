@@ -5,7 +5,6 @@ import Examination
 import Facts
 import Gate
 import Localization
-import Platform
 import RuleFormat
 import Rules
 
