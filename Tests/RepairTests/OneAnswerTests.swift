@@ -101,6 +101,42 @@ import Testing
         #expect(report.canLead == peer.votes)
     }
 
+    @Test(
+        "a Sentinel has only the votes of peers that it has listed, and that stay",
+        arguments: [true, false],
+        [1, 2]
+    )
+    func sentinelsAfterStop(listsPeers: Bool, stoppedCount: Int) throws {
+        func node(_ port: Int, info: String) -> NodeSample {
+            var node = NodeSample(endpoint: Endpoint(host: "127.0.0.1", port: port), seed: true, state: .answered)
+            node.info = InfoText("redis_version:7.2.6\nrun_id:\(String(repeating: "\(port % 10)", count: 40))\n" + info)
+            return node
+        }
+        func entry(_ port: Int, fields: [String: String]) -> SentinelEntry {
+            SentinelEntry(fields.merging(["name": "main", "ip": "127.0.0.1", "port": "\(port)"]) { $1 })
+        }
+        let ports = [26_001, 26_002, 26_003]
+        let sentinels = ports.map { port in
+            var group = SentinelView.Master(
+                entry(9000, fields: ["flags": "master", "quorum": "2", "num-other-sentinels": "2"])
+            )
+            if listsPeers {
+                group.sentinels = ports.filter { $0 != port }.map { entry($0, fields: ["flags": "sentinel"]) }
+            }
+            var sentinel = node(port, info: "redis_mode:sentinel")
+            sentinel.sentinel = SentinelView(masters: [group])
+            return sentinel
+        }
+        let master = node(9000, info: "# Replication\nrole:master\n# Cluster\ncluster_enabled:0")
+        let examination = try Examining(SampleCluster()) { $0.nodes = [master] + sentinels }.examination
+        let refusal = Gate(examination).evaluateStop(of: sentinels.prefix(stoppedCount).map(\.name)).refusal
+        if case .stop(.noQuorum(let quorum)) = refusal {
+            #expect(quorum.votes == 1 && (!listsPeers || stoppedCount == 2))
+        } else {
+            #expect(refusal == nil && listsPeers && stoppedCount == 1)
+        }
+    }
+
     // MARK: - Restarts
 
     @Test(

@@ -41,7 +41,7 @@ import Testing
 
     /// What is wrong with the replica 127.0.0.1:9004, or with the master 127.0.0.1:9002 of another shard.
     enum Fault {
-        case leased, lagging, linkDown, suspectedMaster, masterShuttingDown
+        case leased, leasedBehindReplica, lagging, linkDown, suspectedMaster, masterShuttingDown
     }
 
     enum Policy: CaseIterable {
@@ -72,6 +72,7 @@ import Testing
         Change(command: "CLUSTER FAILOVER", node: replica, expected: .disruptive),
         Change(command: "CLUSTER FAILOVER", node: replica, blocked: [.promotion], expected: .refused),
         Change(command: "CLUSTER FAILOVER", node: replica, fault: .leased, expected: .refused),
+        Change(command: "CLUSTER FAILOVER", node: replica, fault: .leasedBehindReplica, expected: .refused),
         Change(command: "CLUSTER FAILOVER", node: replica, fault: .lagging, expected: .refused),
         Change(command: "CLUSTER FAILOVER", node: replica, fault: .linkDown, expected: .refused),
         Change(command: "CLUSTER FAILOVER", node: replica, fault: .suspectedMaster, expected: .refused),
@@ -235,6 +236,7 @@ import Testing
             let history = ["master_replid:\(port % 3 + 1)", "master_repl_offset:\(offset)"]
             cluster[port].infoLines = history + ["# Memory", "used_memory:5000000", "maxmemory:209715200"]
         }
+        if change.fault == .leasedBehindReplica { cluster[9004].master = cluster[9005].id }
         if change.fault == .linkDown { cluster[9004].linkStatus = "down" }
         if change.fault == .suspectedMaster { cluster[9002].failure = "fail?" }
         if change.fault == .masterShuttingDown { cluster[9002].infoLines.append("shutdown_in_milliseconds:9000") }
@@ -279,7 +281,7 @@ import Testing
             targets: ["127.0.0.1:9001"],
             seconds: 0.1
         )
-        if change.fault == .leased { examination.leasedNodes = [Self.replica] }
+        if change.fault == .leased || change.fault == .leasedBehindReplica { examination.leasedNodes = [Self.replica] }
         return examination
     }
 }

@@ -122,7 +122,7 @@ extension Gate {
             warnings.append(warning)
         }
 
-        package mutating func markDestructive(because reason: String) {
+        mutating func markDestructive(because reason: String) {
             raise(to: .destructive)
             reasons.append(reason)
         }

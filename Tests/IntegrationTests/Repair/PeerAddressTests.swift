@@ -83,7 +83,9 @@ import Testing
                 let examination = try await examine(seeds)
                 let subject = try #require(examination.deployment.running(NodeName(seeds[0])))
                 let target = try #require(examination.deployment.running(NodeName(seeds[1])))
-                let gate = Gate(examination)
+                var gate = Gate(examination)
+                // The two nodes form no cluster, so no planned work could begin.
+                gate.isBeginning = false
                 for action in try actions(giving: subject, to: target, in: examination) {
                     #expect(action.address?.port == server.port)
                     let verdict = gate.evaluate(action, on: target.name)
@@ -110,7 +112,9 @@ import Testing
     {
         if server.view != nil {
             let address = examination.deployment.peerAddress(of: server, for: receiver.name, purpose: .membership)
-            let move = try #require(examination.deployment.move(.slots, slots: SlotSet(slots: [0]), from: receiver, to: server))
+            let move = try #require(
+                examination.deployment.move(.slots, slots: SlotSet(slots: [0]), from: receiver, to: server)
+            )
             return [.meet(server, at: address), .move(move)]
         }
         let address = examination.deployment.peerAddress(of: server, for: receiver.name, purpose: .replication)

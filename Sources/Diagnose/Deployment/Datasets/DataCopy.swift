@@ -43,7 +43,7 @@ package struct DataCopy: Sendable {
         package var isSyncing: Bool
         package var loaded: Source
         /// The server has run no write command since startup.
-        package var hasNoWrites: Bool
+        var hasNoWrites: Bool
         /// Successful write commands since startup.
         package var writes: Int
         /// Keys have come from another master (MIGRATE, ASKING) since startup.
@@ -111,7 +111,7 @@ package struct DataCopy: Sendable {
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
     var disconnections: [NodeName: Int] = [:]
     /// The replicas that were connected when a stopped master ended, if its files may lack writes that they have.
-    package internal(set) var replicasAhead: [NodeName] = []
+    var replicasAhead: [NodeName] = []
     /// Whether this is a stopped master that the cluster, the Sentinels or the operator have replaced by `master`.
     package internal(set) var wasReplaced = false
     /// Whether a stopped server has no data files, although it should have written some.

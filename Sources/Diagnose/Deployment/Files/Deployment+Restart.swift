@@ -47,7 +47,7 @@ extension Deployment {
 
     /// Whether a server loads all its keys after a regular stop, as far as its settings and files show.
     package func keepsKeys(throughRestartOf node: NodeName) -> Bool {
-        guard isPredictable, let server = known(node), server.isExamined, server.hasSettings else {
+        guard isPredictable, let server = known(node), server.isExamined, server.hasAllSettings else {
             return copies[node].process?.writesAOF == true || copies[node].hasSavePoints
         }
         // The restart of a replica has no such obstacle, because it gets its keys from its master.
@@ -60,7 +60,7 @@ extension Deployment {
         if launch?.isContainer == true || launch == nil && network.isTranslated && !startup.launches.isEmpty {
             return .container
         }
-        if !server.hasSettings, !server.isSentinel { return .settingsDenied }
+        if !server.hasAllSettings, !server.isSentinel { return .settingsDenied }
         guard let launch, startup.serversWithProcess.contains(server.name) else { return .filesUnread }
         if launch.hasFile && launch.origin == nil || startup.paths[server.name] == nil { return .filesDenied }
         if startup.serversWithNewBinary.contains(server.name) { return .binaryReplaced }
@@ -92,7 +92,7 @@ extension Deployment {
         else { return nil }
         var restart = Restart(server: server)
         var settings = startup.settings[server.name] ?? StartupEvidence.SavedSettings()
-        if !server.hasSettings, !server.isSentinel {
+        if !server.hasAllSettings, !server.isSentinel {
             // Without CONFIG GET, INFO shows the settings whose change does the most harm.
             settings.running["appendonly"] = server.writesAOF ? "yes" : "no"
             settings.running["maxmemory"] = server.info?["maxmemory"]
@@ -319,7 +319,7 @@ extension Deployment {
 
     /// The replicas of a master that restarts empty copy its empty dataset.
     private func lackOfPersistence(_ server: Server) -> Concern? {
-        guard server.role == .master, server.listedSlots?.isEmpty != true, server.hasSettings,
+        guard server.role == .master, server.listedSlots?.isEmpty != true, server.hasAllSettings,
             !server.persistsKeys
         else { return nil }
         let detail = server.isCache ? "cache" : server.reportedKeys == 0 ? "empty" : nil

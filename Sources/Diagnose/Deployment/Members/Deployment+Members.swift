@@ -63,7 +63,7 @@ extension Deployment {
     }
 
     /// The slots that the running members claim for themselves.
-    package var claimedSlots: SlotSet { masters.reduce(SlotSet()) { $0.union($1.slots) } }
+    var claimedSlots: SlotSet { masters.reduce(SlotSet()) { $0.union($1.slots) } }
 
     /// The masters with slots that were not reached and may be running: a timeout, unlike a refusal, proves nothing.
     package var unreachedOwners: [ClusterNode] {
@@ -105,10 +105,7 @@ extension Deployment {
 
     /// Whether a node has hidden keys, which may be in this slot.
     package func hidesKeys(_ node: NodeName, of slot: Int) -> Bool {
-        guard self[node]?.hiddenKeys ?? 0 > 0,
-            let own = running(node)?.view?.myself
-        else { return false }
-        return !own.slots.contains(slot) && !own.openSlots.contains { $0.slot == slot && $0.direction == .importing }
+        self[node]?.mayHideKeys(in: SlotSet(range: slot...slot)) == true
     }
 
     /// The node with this ID or, after a failover, the master that it replicates from now.

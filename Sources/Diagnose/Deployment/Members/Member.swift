@@ -87,7 +87,7 @@ package enum SignOfLife: Sendable, Equatable {
 
 extension Deployment {
     /// For each server or Sentinel outside a cluster that a node has recently heard from, the first such node.
-    package func peersByHeardAddress() -> [Endpoint: NodeName] {
+    func peersByHeardAddress() -> [Endpoint: NodeName] {
         let hasSentinels = queried.contains(where: \.isSentinel)
         let pairs = queried.flatMap { node in
             node.recentlyHeard(underSentinel: hasSentinels).map { ($0.advertised(by: node.endpoint), node.name) }

@@ -65,15 +65,15 @@ extension Server {
     package var listeningBusPort: Int? { replies.sample.listeningBusPort }
     package var requestedEndpoint: Endpoint { replies.sample.requestedEndpoint }
     package var ports: NodePorts { replies.sample.ports }
-    package var announcedHost: String { replies.sample.announcedHost }
+    var announcedHost: String { replies.sample.announcedHost }
     package var ownHosts: [String] { replies.sample.ownHosts }
     package var clientEndpoints: Set<Endpoint> { replies.sample.clientEndpoints }
-    package var internalEndpoints: [Endpoint] { replies.sample.internalEndpoints }
+    var internalEndpoints: [Endpoint] { replies.sample.internalEndpoints }
     package var busEndpoint: Endpoint? { replies.sample.busEndpoint }
     package var localAddress: Endpoint? { replies.sample.localAddress }
     package var addressAsReplica: Endpoint { replies.sample.addressAsReplica }
-    package var isBehindTunnel: Bool { replies.sample.isBehindTunnel }
+    var isBehindTunnel: Bool { replies.sample.isBehindTunnel }
     package var isOnLoopback: Bool { replies.sample.isOnLoopback }
     /// Whether rcdoctor could open a connection to the node.
-    package var acceptsConnections: Bool { replies.sample.connectMilliseconds != nil }
+    var acceptsConnections: Bool { replies.sample.connectMilliseconds != nil }
 }

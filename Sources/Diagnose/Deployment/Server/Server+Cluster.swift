@@ -13,7 +13,7 @@ extension Server {
     /// The slots of a cluster node, or all slots for a server outside a cluster.
     package var servedSlots: SlotSet { view == nil ? .all : slots }
     /// A server in cluster mode that knows no other node, and has no slots.
-    package var isUnjoined: Bool { isLoneNode && assignedSlotCount == 0 }
+    var isUnjoined: Bool { isLoneNode && assignedSlotCount == 0 }
 
     /// Whether the node has been in a cluster with its current ID: it has an epoch and has received bus messages.
     ///
@@ -21,7 +21,7 @@ extension Server {
     package var hasBeenMember: Bool { clusterInfo?.currentEpoch ?? 0 > 0 && clusterInfo?.messagesReceived ?? 0 > 0 }
 
     /// Whether the node has a working cluster bus link to the given member.
-    package func hasBusLink(to id: NodeID) -> Bool { replies.sample.hasBusLink(to: id) }
+    func hasBusLink(to id: NodeID) -> Bool { replies.sample.hasBusLink(to: id) }
 
     /// The age of its unanswered ping to a member; nil if there is none.
     package func pendingPing(to id: NodeID) -> Duration? {

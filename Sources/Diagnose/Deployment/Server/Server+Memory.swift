@@ -40,7 +40,7 @@ extension Server {
     /// The memory that counts towards `maxmemory`.
     package var countedMemory: Int { (memory ?? 0).minus(figure("mem_not_counted_for_evict") ?? 0) }
     package var datasetMemory: Int { figure("used_memory_dataset") ?? countedMemory }
-    package var residentMemory: Int { figure("used_memory_rss") ?? 0 }
+    var residentMemory: Int { figure("used_memory_rss") ?? 0 }
     /// The RAM of its host; 0 if unknown.
     package var systemMemory: Int { figure("total_system_memory") ?? 0 }
     package var lastForkMilliseconds: Int { (figure("latest_fork_usec") ?? 0) / 1_000 }

@@ -9,7 +9,7 @@ extension Server {
     package var hasSavePoints: Bool { self["save"]?.isEmpty == false }
 
     /// Whether the server is known to write its RDB file when a service manager stops it.
-    package var savesAtShutdown: Bool { self["save"] != nil && ShutdownBehavior { self[$0] }.savesRDB }
+    package var savesAtShutdown: Bool { hasAllSettings && ShutdownBehavior { self[$0] }.savesRDB }
 
     /// Whether the server is known to write its RDB file at save points or when a signal stops it.
     package var savesRDB: Bool {
@@ -19,7 +19,7 @@ extension Server {
     }
 
     /// Whether a regular stop leaves all keys in the server's files.
-    package var persistsKeys: Bool { writesAOF || savesAtShutdown }
+    var persistsKeys: Bool { writesAOF || savesAtShutdown }
 
     /// Whether the server is known to have neither save points nor an AOF.
     package var isVolatile: Bool { self["save"] == "" && !writesAOF }

@@ -98,7 +98,7 @@ extension Server {
     /// See `NodeSample.hasApplicationClients`.
     package var hasApplicationClients: Bool { replies.sample.hasApplicationClients }
     /// Whether a Sentinel is connected to this server, even one that fails to authenticate.
-    package var hasSentinelClients: Bool { replies.sample.hasSentinelClients }
+    var hasSentinelClients: Bool { replies.sample.hasSentinelClients }
 
     /// Whether clients and peers reach the server at an address that protected mode does not accept.
     var hasNetworkAddress: Bool { name.endpoint?.isOnlyLocal == false }

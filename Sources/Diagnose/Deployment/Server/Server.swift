@@ -133,7 +133,8 @@ package struct Server: Sendable {
     /// The version as a number, such as 70211 for 7.2.11; 0 if unknown.
     package var versionNumber: Int { version?.number ?? 0 }
     package var uptimeSeconds: Int? { figure("uptime_in_seconds") }
-    package var isSentinel: Bool { role == .sentinel }
+    /// Whether it has responded as a Sentinel; `Deployment.isSentinel` also knows those that have not.
+    package var isSentinel: Bool { role == .sentinel && hasInfo }
     /// Whether the user named this node, as opposed to it being discovered.
     package var isSeed: Bool { replies.sample.isSeed }
     package var hasInfo: Bool { info != nil }
@@ -152,8 +153,10 @@ package struct Server: Sendable {
     /// The names of the settings that it has reported.
     package var settingNames: [String] { replies.sample.config?.settings.map(\.name) ?? [] }
 
-    /// Whether its settings could be read.
-    package var hasSettings: Bool { replies.sample.config != nil || self["port"] != nil }
+    /// Whether it has replied to CONFIG GET.
+    package var hasSettings: Bool { replies.sample.config != nil }
+    /// False if CONFIG GET is denied, or shows only some settings, as in a cloud service.
+    package var hasAllSettings: Bool { self["port"] != nil && self["save"] != nil }
 
     func figure(_ field: String) -> Int? { info?.integer(field).flatMap { $0 < 0 ? nil : $0 } }
 

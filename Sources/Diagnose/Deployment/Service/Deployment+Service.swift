@@ -59,7 +59,7 @@ extension Deployment {
             concerns.append(Concern(obstacle: .evictsKeys, node: new.name, setting: "maxmemory", value: memoryLimit))
         }
 
-        if !new.hasSettings { concerns.append(Concern(gap: .settingsDenied, node: new.name)) }
+        if !new.hasAllSettings { concerns.append(Concern(gap: .settingsDenied, node: new.name)) }
         return concerns
     }
 
@@ -131,7 +131,7 @@ extension Deployment {
         detail: String, setting: String?
     )? {
         if !master.missingCommands.isDisjoint(with: ["psync", "replconf"]) { return ("command", nil) }
-        if let usesTLS = replica["tls-replication"], master.hasSettings {
+        if let usesTLS = replica["tls-replication"], master.hasAllSettings {
             let lacksPort = master[usesTLS == "yes" ? "tls-port" : "port"] ?? "0" == "0"
             // Sentinels pass on the port that the server has announced as a replica.
             let getsOtherPort =

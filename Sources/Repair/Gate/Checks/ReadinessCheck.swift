@@ -16,15 +16,19 @@ struct ReadinessCheck: SafetyCheck {
             verdict.refuse(gate.obstacles(toPlannedWorkResuming: .all).first.map(GateRefusal.service))
         }
         guard let promotion = effects.promotion, promotion.kind == .planned else { return }
-        for name in promotion.candidates ?? [promotion.replica] {
-            // A replica that earlier steps have given a master is waited for by those steps.
-            let masterName = gate.scanned.copies[name].master
-            guard copies[name].master == masterName, let master = deployment.running(masterName), master.isMaster else {
-                continue
-            }
+        for name in promotion.candidates ?? [promotion.replica] where isReplicaAsScanned(name) {
             verdict.refuse(gate.obstaclesToPlannedWork.first.map(GateRefusal.service))
-            verdict.refuse(obstacle(toPromoting: name, over: master))
+            // A Sentinel may promote a replica that follows another replica.
+            let master = deployment.running(copies.chain(from: name).last)
+            verdict.refuse(master.map { obstacle(toPromoting: name, over: $0) } ?? .service(.notSynced(name)))
         }
+    }
+
+    /// False if earlier steps have changed the roles above a replica, in which case those steps wait for its sync.
+    private func isReplicaAsScanned(_ name: NodeName) -> Bool {
+        let chain = copies.chain(from: name)
+        return chain.count > 1 && chain == gate.scanned.copies.chain(from: name)
+            && deployment.runningMasters.intersection(chain) == gate.scanned.runningMasters.intersection(chain)
     }
 
     private func obstacle(toPromoting name: NodeName, over master: Server) -> GateRefusal? {

@@ -52,7 +52,7 @@ struct ReceiverComparison {
     /// Nil if the comparison is complete.
     var gaps: Gaps? {
         let unknown: [(query: String, isUnknown: Bool)] = [
-            ("CONFIG GET (save points, databases)", !holder.hasSettings || !receiver.hasSettings),
+            ("CONFIG GET (save points, databases)", !holder.hasAllSettings || !receiver.hasAllSettings),
             ("ACL LIST (users)", deployment.isPredictable && !knowsUsers),
             (
                 "FUNCTION LIST (libraries)",
@@ -168,7 +168,7 @@ struct ReceiverComparison {
             return difference
         }
         if receiver.writesAOF { return nil }
-        guard holder.hasSettings, receiver.hasSettings else { return nil }
+        guard holder.hasAllSettings, receiver.hasAllSettings else { return nil }
         if holder.hasSavePoints, !receiver.hasSavePoints { return difference(.noRDB, aligning: ["save"]) }
         guard holder.savesAtShutdown, !receiver.savesAtShutdown else { return nil }
         return difference(.noRDB, aligning: ["shutdown-on-sigterm"])

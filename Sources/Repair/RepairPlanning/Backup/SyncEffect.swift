@@ -27,7 +27,7 @@ struct SyncEffect {
             harms.append(.overwritesFile(node.name, rule: nil))
         } else if probablyWritesFile, Self.mayHaveSkippedFile(copy) {
             harms.append(.mayOverwriteFile(node.name))
-        } else if node.hasSettings, !node.hasSavePoints, !node.writesAOF {
+        } else if node.hasAllSettings, !node.hasSavePoints, !node.writesAOF {
             let deletesFile = node["rdb-del-sync-files"] == "yes"
             let hasFile = Self.hasFile(node, copy: copy, deletesSyncFiles: deletesFile)
             if deletesFile, hasFile { harms.append(.deletesFile(node.name)) }

@@ -43,7 +43,7 @@ extension Deployment {
     /// Whether only a save puts the keys of a migration on disk; without CONFIG, either server's past saves count.
     fileprivate func needsSave(after move: SlotMove) -> Bool {
         guard let receiver = self[move.target.node], !receiver.writesAOF else { return false }
-        if receiver.hasSettings { return receiver.savesRDB }
+        if receiver.hasAllSettings { return receiver.savesRDB }
         return copies[move.target.node].hasOwnRDB || copies[move.source.node].hasOwnRDB
             || self[move.source.node]?.savesRDB == true
     }

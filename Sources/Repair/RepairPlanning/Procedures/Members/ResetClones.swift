@@ -19,7 +19,7 @@ struct ResetClones: Procedure {
         }
         let areUnused = servers.allSatisfy {
             $0.isSeed && $0.isExamined && $0.isEmpty
-                && $0.view?.myself?.isMaster == true
+                && $0.isClusterMaster
         }
         guard areUnused, servers.count > 1, Set(servers.map(\.id)).count == 1 else { return ProcedureResult() }
         return ProcedureResult(

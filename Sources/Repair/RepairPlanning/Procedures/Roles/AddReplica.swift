@@ -17,7 +17,7 @@ struct AddReplica: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.deployment.running(finding.row["master"]?.nodeName), let masterID = master.id,
-            master.view?.myself?.isMaster == true
+            master.isClusterMaster
         else { return ProcedureResult() }
         let own = examination.deployment.liveReplicas(of: masterID).count
         let empty = examination.idleMasters

@@ -23,7 +23,7 @@ struct CloseOpenSlot: Procedure {
         let peer = deployment.master(of: half.peer)
         let importer = isImporting ? node : peer
         let others = deployment.masters.filter { $0.name != node.name }
-        let foreign = others.reduce(SlotSet()) { $0.union($1.view?.myself?.slots ?? SlotSet()) }
+        let foreign = others.reduce(SlotSet()) { $0.union($1.slots) }
         var stray = SlotSet()
         var started = SlotSet()
         var unmoved = SlotSet()

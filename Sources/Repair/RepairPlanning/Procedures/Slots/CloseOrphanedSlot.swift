@@ -23,7 +23,7 @@ struct CloseOrphanedSlot: Procedure {
         else { return ProcedureResult() }
         let open = SlotSet(slots: halves.map(\.slot))
         let masters = examination.deployment.masters
-        guard masters.reduce(SlotSet(), { $0.union($1.view?.myself?.slots ?? SlotSet()) }) == .all else {
+        guard masters.reduce(SlotSet(), { $0.union($1.slots) }) == .all else {
             return ProcedureResult(advice: [
                 "Node \(half.peer.short) is down, and its slots are not served. Restart it with its data, "
                     + "because it may hold keys in \(open.named)."
@@ -31,7 +31,7 @@ struct CloseOrphanedSlot: Procedure {
         }
         var result = ProcedureResult()
         for owner in masters {
-            var unmoved = open.intersection(owner.view?.myself?.slots ?? SlotSet())
+            var unmoved = open.intersection(owner.slots)
             let others = masters.filter { $0.name != owner.name }
             let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, in: examination) }
             for holder in others where [owner.name, holder.name].contains(node.name) {

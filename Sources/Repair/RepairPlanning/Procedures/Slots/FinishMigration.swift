@@ -35,7 +35,7 @@ struct FinishMigration: Procedure {
             return ProcedureResult(advice: ["\(slots.named): \(objection.text(in: examination.language))"])
         }
         let isMaster = target.view?.myself?.isMaster == true
-        let movable = isMaster ? slots.intersection(source.view?.myself?.slots ?? SlotSet()) : SlotSet()
+        let movable = isMaster ? slots.intersection(source.slots) : SlotSet()
         var result = ProcedureResult()
         if movable != slots {
             result.advice.append(

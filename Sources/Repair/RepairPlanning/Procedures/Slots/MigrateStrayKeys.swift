@@ -57,7 +57,7 @@ struct MigrateStrayKeys: Procedure {
     private func slots(_ finding: Finding, node: Server, in examination: Examination) -> SlotSet? {
         let deployment = examination.deployment
         guard let named = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return nil }
-        let own = node.view?.myself?.slots ?? SlotSet()
+        let own = node.slots
         let counted = deployment.scan.slotKeys.filter { $0.node == node.name && $0.keys > 0 }.map(\.slot)
         var slots = SlotSet()
         for slot in counted where named.contains(slot) && !own.contains(slot) { slots.insert(slot) }

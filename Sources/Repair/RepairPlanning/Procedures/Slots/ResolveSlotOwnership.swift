@@ -47,7 +47,7 @@ struct ResolveSlotOwnership: Procedure {
         guard let id = owner.id else { return ProcedureResult() }
         var steps = [bump(finding, on: owner)]
         if let observer = deployment.running(finding.row["observer"]?.nodeName),
-            observer.view?.myself?.isMaster == true,
+            observer.isClusterMaster,
             observer.name != owner.name
         {
             let held = SlotSet(
