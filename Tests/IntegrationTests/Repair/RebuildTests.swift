@@ -188,10 +188,7 @@ extension RealClusters {
             }
         }
 
-        @Test(
-            "an interrupted migration reports that slots are still open",
-            .server(before: 80_000, because: "newer ones report the pause that holds the migration")
-        )
+        @Test("an interrupted migration reports that slots are still open")
         func interruptedMove() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { group in
                 let ids = try [0, 1].map { try #require(try group[$0].ask("CLUSTER", "MYID").string) }
@@ -212,7 +209,11 @@ extension RealClusters {
                 }
                 let running = try ProcessRun.start(
                     BuiltBinary.path(),
-                    arguments: ["fix", group.names[0], "--no-host", "--apply", "--yes"],
+                    // Unless it is selected, the repair waits for the end of the pause.
+                    arguments: [
+                        "fix", group.names[0], "--only", "slots/slot-migration-interrupted", "--no-host", "--apply",
+                        "--yes",
+                    ],
                     environment: environment
                 )
                 try await wait(for: "the first MIGRATE") {
