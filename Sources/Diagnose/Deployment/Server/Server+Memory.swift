@@ -45,7 +45,7 @@ extension Server {
     package var systemMemory: Int { figure("total_system_memory") ?? 0 }
     package var lastForkMilliseconds: Int { (figure("latest_fork_usec") ?? 0) / 1_000 }
 
-    /// The memory limit; nil if there is none. INFO shows it even where CONFIG GET is denied.
+    /// The memory limit, which INFO shows even where CONFIG GET is denied; nil if there is none.
     package var maxMemory: Int? {
         (settings["maxmemory"].flatMap(SettingText.bytes) ?? figure("maxmemory")).flatMap { $0 > 0 ? $0 : nil }
     }
