@@ -102,7 +102,7 @@ import Testing
         var server = try #require(base.examination.sample.nodes.first)
         server.config = ConfigReply(pairs: [("dir", "/data"), ("aclfile", "users.acl")])
         server.info = InfoText("config_file:/data/redis.conf\n")
-        return SettingOrigin(of: container, server: Server(queried: server), language: .english)
+        return SettingOrigin(of: container, server: Server(server), language: .english)
     }
 
     @Test("advice names the claim of the data directory, or asks for a volume")

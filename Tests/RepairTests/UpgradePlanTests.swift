@@ -60,7 +60,7 @@ import Testing
                     role: server.master == nil ? .master : .replica,
                     master: server.master.map(NodeName.init(_:)),
                     slotCount: server.slots,
-                    slots: "",
+                    slots: server.slots > 0 ? "0-\(server.slots - 1)" : "",
                     configEpoch: 1,
                     observers: 1,
                     failVotes: 0,
@@ -91,6 +91,10 @@ import Testing
             try store.add(settings.map { ConfigFact(node: NodeName(server.node), name: $0, value: $1, origin: "live") })
             var info = server.master == nil ? ["role": "master"] : ["role": "slave", "master_link_status": server.link]
             info["slave_priority"] = settings["replica-priority"]
+            let (flavour, number) = server.version
+            info["\(flavour.rawValue)_version"] = "\(number / 10_000).\(number / 100 % 100).\(number % 100)"
+            info["cluster_enabled"] = server.cluster ? "1" : "0"
+            info["config_file"] = server.hasConfigFile ? "/etc/valkey/\(server.node.suffix(1)).conf" : ""
             try store.add(
                 info.map { InfoFact(node: NodeName(server.node), section: "replication", field: $0, value: $1) }
                     + [
@@ -113,7 +117,7 @@ import Testing
             targets: [],
             seconds: 0
         )
-        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), executable: executable, in: examination)
+        return UpgradePlanner.plan(to: try #require(UpgradeTarget(target)), executable: executable, in: examination)
     }
 
     private let cluster = [
@@ -136,10 +140,8 @@ import Testing
 
     @Test("a binary that INFO reports outside a bin directory may have come from the PATH")
     func programFromPath() throws {
-        let plan = try plan("valkey-9.1", servers: cluster) { store in
-            try store.database.write {
-                try $0.execute(sql: "INSERT INTO process (node, executable) VALUES ('h:3', '/data/valkey-server')")
-            }
+        let plan = try plan("valkey-9.1", servers: cluster) {
+            try $0.add([InfoFact(node: "h:3", section: "server", field: "executable", value: "/data/valkey-server")])
         }
         #expect(plan.preparation.text.contains("\"$(command -v /data/valkey-server || echo valkey-server)\" FILE"))
     }

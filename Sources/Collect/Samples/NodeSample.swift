@@ -103,24 +103,8 @@ package struct NodeSample: Sendable {
         info.flatMap { ServerVersion(info: $0) }.map { $0.flavour != .valkey && $0.number >= 80_400 } ?? false
     }
 
-    /// Whether the node has a working cluster bus link to the given member.
-    ///
-    /// CLUSTER NODES reports a link as connected even during a connection attempt, which happens ten times a second for
-    /// a dead node. Since 7.0, CLUSTER LINKS distinguishes the two.
-    package func hasBusLink(to id: NodeID) -> Bool {
-        guard nodes?[id]?.isResponsive == true else { return false }
-        guard let details, details.sentQueries.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id
-        else {
-            return true
-        }
-        return details.busLinks.contains { $0.peerID == id.text && $0.made != false }
-    }
-
     /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
-
-    /// Whether it is known which passwords its users accept; an older snapshot has only the names of the users.
-    package var hasPasswordHashes: Bool { details?.users.contains { $0.nopass || $0.passwordCount > 0 } ?? false }
 
     package var hasTooManyClientsToList: Bool {
         guard let clients = info?.integer("connected_clients") else { return false }
@@ -129,11 +113,6 @@ package struct NodeSample: Sendable {
 
     /// The version as a number, such as 70211 for 7.2.11; 0 if unknown.
     package var versionNumber: Int { info.flatMap { ServerVersion(info: $0) }?.number ?? 0 }
-
-    /// Whether the server has ACLs (6.0 and later), but rejected ACL LIST.
-    package var hidesUsers: Bool {
-        details?.refusals[.aclList] != nil && versionNumber >= 60_000
-    }
 
     /// Whether an ACL user of this node has a password; nil if the users could not be listed.
     package func hasUser(withPassword password: Secret) -> Bool? {
@@ -225,13 +204,6 @@ extension NodeSample {
 // MARK: - Addresses
 
 extension NodeSample {
-    /// Whether it was reached at a loopback address and announces no other.
-    package var isOnLoopback: Bool {
-        let advertised = nodes?.myself?.host ?? ""
-        if advertised.isEmpty, isBehindTunnel { return false }
-        return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
-    }
-
     /// Whether `endpoint` is the local end of a tunnel or a published port, which other servers cannot use.
     package var isBehindTunnel: Bool {
         details?.isForwarded == true && endpoint.isOnlyLocal && nodes?.myself?.endpoint != endpoint
@@ -373,29 +345,4 @@ extension NodeSample {
         return rejectedCalls > 0
     }
 
-    /// Whether a Sentinel is connected to this server, even one that fails to authenticate.
-    package var hasSentinelClients: Bool {
-        guard let details else { return false }
-        return details.clients.contains { $0.sentinel != nil } || !details.refusedSentinels.isEmpty
-    }
-
-    /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
-    package var hostsOfActiveSentinels: Set<String> {
-        let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }
-        return Set(commandConnections.filter { ($0.idleSeconds ?? 0) < 5 }.map(\.host))
-    }
-
-    /// Whether it has clients besides replicas, Sentinels, and tools that only ask about the server.
-    ///
-    /// Also true if it refused to list its clients.
-    package var hasApplicationClients: Bool {
-        guard let clients = details?.clients, !clients.isEmpty else { return details != nil }
-        return clients.contains { client in
-            guard client.own != true, client.sentinel == nil, ["normal", "pubsub"].contains(client.kind) else {
-                return false
-            }
-            let name = client.command?.prefix { $0 != "|" } ?? ""
-            return !["info", "cluster", "config", "client", "acl", "memory"].contains(name)
-        }
-    }
 }

@@ -18,6 +18,7 @@ package struct Deployment: Sendable {
     /// All nodes that were queried or are listed; an outdated node ID can have the same address as a running node.
     package private(set) var nodes: [Server] = []
     private var indices: [NodeName: Int] = [:]
+    private var listedCount = 0
     /// The nodes that the scan has queried, in its order.
     private(set) var queriedIndices: [Int] = []
 
@@ -80,6 +81,9 @@ package struct Deployment: Sendable {
     /// The nodes that the scan has tried to query, the seeds first.
     package var queried: [Server] { queriedIndices.map { nodes[$0] } }
 
+    /// The nodes that the facts list, without a server that has taken the address of a member.
+    package var listed: [Server] { Array(nodes.prefix(listedCount)) }
+
     /// False if only the facts of a scan are known, as in most snapshots.
     package var hasReplies: Bool { !queriedIndices.isEmpty }
 
@@ -98,20 +102,22 @@ package struct Deployment: Sendable {
 
     mutating func add(_ listed: [Server], samples: [NodeSample]) {
         nodes = listed
+        listedCount = listed.count
         for index in nodes.indices where indices[nodes[index].name].map({ nodes[$0].isExamined }) != true {
             indices[nodes[index].name] = index
         }
+        var matched: Set<Int> = []
         for sample in samples {
-            var index = indices[sample.name]
-            if index.map({ nodes[$0].wasQueried || nodes[$0].connection != sample.state }) != false {
-                // The facts describe a member whose address another server has taken.
-                if running(sample.name) == nil { indices[sample.name] = nodes.count }
-                index = nodes.count
-                nodes.append(Server(sample))
+            if let index = indices[sample.name], nodes[index].connection == sample.state, matched.insert(index).inserted
+            {
+                queriedIndices.append(index)
+                continue
             }
-            guard let index else { continue }
-            nodes[index].attach(sample)
-            queriedIndices.append(index)
+            // The facts describe a member whose address another server has taken.
+            if running(sample.name) == nil { indices[sample.name] = nodes.count }
+            matched.insert(nodes.count)
+            queriedIndices.append(nodes.count)
+            nodes.append(Server(sample))
         }
     }
 

@@ -1,5 +1,5 @@
 package import ClusterModel
-package import Deployment
+import Deployment
 import Facts
 import GRDB
 import Platform
@@ -42,8 +42,6 @@ extension Examination {
         let row = try store.read { try Row.fetchOne($0, sql: sql, arguments: [node, names.first, names.last]) }
         return (row?["value"], row?["included"])
     }
-
-    package func upgradeServers() throws -> [UpgradeServer] { try store.read(UpgradeServer.read) }
 
     /// A target that neither responds nor is known to another node is left out, as it may be mistyped.
     private static let nameQuery = """

@@ -70,6 +70,9 @@ package struct Examination: Sendable {
     private var derived: Deployment?
     private let model = Cached<Deployment>()
 
+    /// Nil unless the derivations have built the model.
+    package var listedServers: [Server]? { derived?.listed }
+
     /// The model of what was examined; if the store can't be read, it is empty, and so no dataset contains another.
     package var deployment: Deployment {
         var deployment = model.value {

@@ -1,11 +1,12 @@
 package import ClusterModel
+package import Deployment
 package import Diagnosis
 package import Facts
 package import Localization
 import Platform
 import RuleFormat
 package import Rules
-package import Samples
+import Samples
 
 /// Everything that a report is made from.
 ///
@@ -23,8 +24,8 @@ package struct Report: Sendable {
     package var snapshot: String?
     /// The facts, for the formats with diagrams.
     package var facts: FactStore?
-    /// The replies behind `facts`, if they are at hand; they only make the node table faster.
-    package var samples: [NodeSample] = []
+    /// The servers of the model, if it is at hand; otherwise the node table reads them from `facts`.
+    package var servers: [Server]?
     /// The traffic summary, if captures were examined.
     package var capture: CaptureOverview?
     /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
@@ -47,10 +48,9 @@ package struct Report: Sendable {
 
     /// The node table; nil without facts, or with a warning if they can't be read.
     package func nodeTable() -> NodeTable? {
+        if let servers { return NodeTable(nodes: servers, labels: labels) }
         guard let facts else { return nil }
-        return withWarningOnFailure("the nodes can't be listed") {
-            try NodeTable(facts, samples: samples, labels: labels)
-        }
+        return withWarningOnFailure("the nodes can't be listed") { try NodeTable(facts, labels: labels) }
     }
 
     /// The command that plans a repair of these targets, wherever it is run.

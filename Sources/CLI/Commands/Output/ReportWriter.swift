@@ -47,7 +47,7 @@ struct ReportWriter {
 
     private func makeReport(on examination: Examination) throws -> Report {
         var report = try Report(examination)
-        report.samples = examination.sample.nodes
+        report.servers = examination.listedServers
         if let nextStep { report.nextStep = nextStep }
         report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
         let isLive = report.source.kind == "live"

@@ -66,7 +66,7 @@ struct UpgradeCommand: ResultCommand, ClusterFlags {
         let examination = try await ExaminationRun.examine(sources, with: book)
         var report = try Report(examination)
         report.language = languageFlags.language
-        let plan = try UpgradePlanner.plan(to: target, executable: executable, in: examination)
+        let plan = UpgradePlanner.plan(to: target, executable: executable, in: examination)
         switch output.format {
         case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:

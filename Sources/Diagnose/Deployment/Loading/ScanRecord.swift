@@ -48,6 +48,8 @@ package struct ScanRecord: Sendable {
     package private(set) var migratingNodes: [NodeName] = []
     /// The masters that keep rejecting the handshake of a replica which the scan has not found.
     package private(set) var mastersOfUnknownReplicas: Set<NodeName> = []
+    /// The nodes with an ACL rule that the target of an upgrade does not support.
+    package private(set) var nodesWithUnsupportedUsers: Set<NodeName> = []
     /// The commands that each node lacks, or has rejected during the scan.
     private(set) var refusedCommands: [NodeName: [RefusedCommand]] = [:]
     private(set) var aliases: [Alias] = []
@@ -61,7 +63,7 @@ package struct ScanRecord: Sendable {
             Guess(address: $0.address, sought: $0.sought, requiresPassword: $0.requiresPassword)
         }
         possibleSuccessors = sample.possibleSuccessors
-        clones = sample.clones.map(Server.init(queried:))
+        clones = sample.clones.map(Server.init)
         probes = sample.probes
         slotKeys = sample.slotKeys
         aliases = sample.aliases
@@ -83,6 +85,7 @@ package struct ScanRecord: Sendable {
         shardMasters = try db.nodeNames("SELECT node FROM member WHERE slot_count > 0 ORDER BY node")
         migratingNodes = try db.nodeNames(Self.migrationQuery)
         mastersOfUnknownReplicas = try Set(db.nodeNames(Self.unknownReplicaQuery))
+        nodesWithUnsupportedUsers = try Set(db.nodeNames("SELECT node FROM upgrade_setting WHERE user IS NOT NULL"))
         for row in try db.rows(Self.refusalQuery) {
             refusedCommands[row["node"], default: []].append(
                 RefusedCommand(name: row["name"], isDenied: row["is_denied"])

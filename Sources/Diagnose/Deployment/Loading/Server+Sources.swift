@@ -7,9 +7,10 @@ extension Server {
     /// The settings that the answers read; the facts of a snapshot have no replies.
     private static let loadedSettings = [
         "save", "stop-writes-on-bgsave-error", "min-replicas-to-write", "min-replicas-max-lag", "port", "tls-port",
-        "bind",
-        "cluster-allow-reads-when-down", "cluster-replica-no-failover", "protected-mode", "tls-replication",
-        "tls-auth-clients", "shutdown-on-sigterm", "databases", "cluster-databases",
+        "bind", "cluster-allow-reads-when-down", "cluster-replica-no-failover", "protected-mode", "tls-replication",
+        "tls-auth-clients", "shutdown-on-sigterm", "databases", "cluster-databases", "tls-cluster", "maxmemory",
+        "maxmemory-policy", "dir", "dbfilename", "appendonly", "appenddirname", "appendfilename",
+        "aof-use-rdb-preamble", "aclfile", "cluster-config-file",
     ]
 
     /// Selects the rows of the table `info` that the answers read.
@@ -18,7 +19,7 @@ extension Server {
             'maxclients', 'instantaneous_ops_per_sec', 'instantaneous_input_kbps', 'uptime_in_seconds', 'loading',
             'redis_version', 'valkey_version', 'sentinel_tilt', 'maxmemory_policy', 'mem_not_counted_for_evict',
             'rdb_last_bgsave_status', 'aof_enabled', 'aof_last_write_status', 'paused_reason',
-            'shutdown_in_milliseconds')
+            'shutdown_in_milliseconds', 'cluster_enabled', 'config_file', 'executable')
         """
 
     /// The nodes in the facts of an examination, with all that `service` and the votes need.
@@ -26,13 +27,8 @@ extension Server {
     /// - Parameter samples: see `InfoReplies`.
     /// - Throws: `DatabaseError`.
     package static func allWithReplies(in db: Database, samples: [NodeSample] = []) throws -> [Server] {
-        func rowsByNode(_ sql: String) throws -> [String: [Row]] {
-            Dictionary(grouping: try db.rows(sql)) { $0["node"] }
-        }
-        let names = loadedSettings.map { "'\($0)'" }.joined(separator: ", ")
-        let settings = try rowsByNode(
-            "SELECT node, name, value FROM config WHERE name IN (\(names)) AND origin = 'live'"
-        )
+        let samplesByName = Dictionary(grouping: samples, by: \.name)
+        let settings = try settings(in: db, except: Set(samples.filter { $0.config != nil }.map(\.name)))
         let reports = Dictionary(grouping: try SentinelReport.all(in: db), by: \.master)
         let paused = try Set(db.nodeNames("SELECT node FROM probe WHERE kind = 'pause'"))
         let replies = try InfoReplies(db, samples: samples, where: infoCondition)
@@ -46,8 +42,23 @@ extension Server {
             guard node.connection != nil else { return node }
             node.info = replies[node.name]?.info
             node.hasBlockedProbe = paused.contains(node.name)
-            for row in settings[node.address, default: []] { node.settings[row["name"]] = row.text("value") }
+            node.settings = settings[node.name, default: [:]]
+            if let sample = samplesByName[node.name]?.first(where: { $0.state == node.connection }) {
+                node.attach(sample)
+            }
             return node
+        }
+    }
+
+    /// A Sentinel has no CONFIG GET, so only its config file shows where its other files are.
+    private static func settings(in db: Database, except replied: Set<NodeName>) throws -> [NodeName: [String: String]]
+    {
+        let sql = """
+            SELECT node, name, value FROM config WHERE name IN ('\(loadedSettings.joined(separator: "', '"))')
+                AND (origin = 'live' OR name IN ('dir', 'aclfile') AND node IN (SELECT node FROM node WHERE role = 'sentinel'))
+            """
+        return try db.cursor(sql).reduce(into: [:]) { settings, row in
+            if !replied.contains(row["node"]) { settings[row["node"], default: [:]][row["name"]] = row.text("value") }
         }
     }
 
@@ -57,8 +68,8 @@ extension Server {
             SELECT a.*, m.slots, m.fail_votes, m.pfail_votes, m.observers, p.machine,
                 coalesce(m.master, c.master) AS master,
                 iif(n.origin = 'predicted' OR n.id <> a.id AND n.state = 'answered', NULL, n.state) AS state,
-                m.elsewhere, m.disconnected_votes, n.service, n.command_count, i.known_nodes IS 1 AS is_lone,
-              i.slots_assigned, i.state IS 'fail' AS cluster_down,
+                m.elsewhere, m.disconnected_votes, n.service, n.command_count, n.seed IS 1 AS is_seed,
+                i.known_nodes IS 1 AS is_lone, i.slots_assigned, i.state IS 'fail' AS cluster_down,
                 a.address IN (SELECT node FROM open_half) AS open_slot
             FROM (
                 SELECT node AS address, id, role, 1 AS member FROM member
@@ -87,6 +98,7 @@ extension Server {
             node.assignedSlotCount = row["slots_assigned"]
             node.hasOpenSlot = row["open_slot"] ?? false
             node.isLoneNode = row["is_lone"]
+            node.isSeed = row["is_seed"]
             node.managedService = row["service"]
             node.commandCount = row["command_count"]
             node.memberContact = contact(of: row)
@@ -141,22 +153,15 @@ extension Server {
     }
 
     /// A server that is described by its own replies alone.
-    package init(queried sample: NodeSample) {
-        self.init(sample)
-        attach(sample)
-    }
-
-    init(_ sample: NodeSample) {
+    package init(_ sample: NodeSample) {
         self.init(name: sample.name)
         connection = sample.state
-        info = sample.info
+        attach(sample)
         ownConnections = 1
         role = sample.isSentinel ? .sentinel : info?.role
         isClusterDown = sample.clusterInfo?.state == "fail"
         assignedSlotCount = sample.clusterInfo?.slotsAssigned
-        isLoneNode = sample.nodes?.nodes.count == 1
         hasOpenSlot = sample.nodes?.myself?.openSlots.isEmpty == false
-        for name in Self.loadedSettings { settings[name] = sample.config?[name]?.text }
     }
 
     /// Cluster members as they describe themselves, or else as another node lists them.

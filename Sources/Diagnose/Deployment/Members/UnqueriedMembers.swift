@@ -32,7 +32,7 @@ package struct UnqueriedMembers: Sendable {
         guard !deployment.queried.contains(where: \.isSentinel) else { return }
         let guessed = deployment.scan.guesses.filter { $0.sought == .sentinel }.map(\.address.host)
         for server in deployment.servers {
-            sentinelHosts[server.name] = server.replies.sample.hostsOfActiveSentinels.union(guessed)
+            sentinelHosts[server.name] = server.hostsOfActiveSentinels.union(guessed)
         }
     }
 

@@ -5,11 +5,12 @@ import Samples
 extension Server {
     /// Whether a connection without AUTH is refused; nil if unknown.
     package var authRequired: Bool? { replies.sample.authRequired }
+
     /// Whether it is known which passwords its users accept; an older snapshot has only the names of the users.
-    package var hasPasswordHashes: Bool { replies.sample.hasPasswordHashes }
+    package var hasPasswordHashes: Bool { details?.users.contains { $0.nopass || $0.passwordCount > 0 } ?? false }
 
     /// Whether the server has ACLs, but rejected ACL LIST.
-    package var hidesUsers: Bool { replies.sample.hidesUsers }
+    package var hidesUsers: Bool { details?.refusals[.aclList] != nil && hasACL }
     /// Whether it is a Sentinel to which rcdoctor could not authenticate.
     package var isLockedSentinel: Bool { replies.sample.isLockedSentinel }
 
@@ -73,7 +74,14 @@ extension Server {
     package var localAddress: Endpoint? { replies.sample.localAddress }
     package var addressAsReplica: Endpoint { replies.sample.addressAsReplica }
     var isBehindTunnel: Bool { replies.sample.isBehindTunnel }
-    package var isOnLoopback: Bool { replies.sample.isOnLoopback }
+
+    /// Whether it was reached at a loopback address and announces no other.
+    package var isOnLoopback: Bool {
+        let advertised = view?.myself?.host ?? ""
+        if advertised.isEmpty, isBehindTunnel { return false }
+        return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
+    }
+
     /// Whether rcdoctor could open a connection to the node.
     var acceptsConnections: Bool { replies.sample.connectMilliseconds != nil }
 }

@@ -1,9 +1,12 @@
 package import ClusterModel
+import Facts
 import Samples
 
 /// A server's part in a cluster.
 extension Server {
     var isClusterNode: Bool { listedSlots != nil }
+    /// Unlike `isClusterNode`, also true if CLUSTER NODES is denied.
+    package var isInClusterMode: Bool { hasCounted("cluster_enabled") }
     /// Nil unless the node has reported its view of a cluster.
     package var clusterID: NodeID? { view?.myself?.id }
     package var masterID: NodeID? { view?.myself?.masterID }
@@ -21,7 +24,17 @@ extension Server {
     package var hasBeenMember: Bool { clusterInfo?.currentEpoch ?? 0 > 0 && clusterInfo?.messagesReceived ?? 0 > 0 }
 
     /// Whether the node has a working cluster bus link to the given member.
-    func hasBusLink(to id: NodeID) -> Bool { replies.sample.hasBusLink(to: id) }
+    ///
+    /// CLUSTER NODES reports a link as connected even during a connection attempt, which happens ten times a second for
+    /// a dead node. Since 7.0, CLUSTER LINKS distinguishes the two.
+    func hasBusLink(to id: NodeID) -> Bool {
+        guard view?[id]?.isResponsive == true else { return false }
+        guard let details, details.sentQueries.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id
+        else {
+            return true
+        }
+        return details.busLinks.contains { $0.peerID == id.text && $0.made != false }
+    }
 
     /// The age of its unanswered ping to a member; nil if there is none.
     package func pendingPing(to id: NodeID) -> Duration? {

@@ -28,8 +28,10 @@ extension Server {
     package var usedDatabases: [Int] { info?.databases.keys.sorted() ?? [] }
     package var hasKeysOutsideDatabase0: Bool { usedDatabases.contains { $0 != 0 } }
     package var hasOnlyExpiringKeys: Bool { keys > 0 && expiringKeys >= keys }
-    /// Whether a Valkey server has hash fields with a TTL, which older RDB formats can't hold.
-    package var hasHashFieldTTLs: Bool { keyspaceTotal("keys_with_volatile_items") > 0 }
+    /// Whether the server has hash fields with a TTL, which older RDB formats can't hold.
+    package var hasHashFieldTTLs: Bool {
+        keyspaceTotal("subexpiry") > 0 || keyspaceTotal("keys_with_volatile_items") > 0
+    }
     private var expiringKeys: Int { keyspaceTotal("expires") }
 
     private func keyspaceTotal(_ field: String) -> Int {

@@ -1,4 +1,5 @@
 package import ClusterModel
+import Platform
 import Samples
 
 /// The files that a server writes, and what its counters show about them.
@@ -7,6 +8,8 @@ extension Server {
 
     /// False if the settings are unknown.
     package var hasSavePoints: Bool { self["save"]?.isEmpty == false }
+
+    package var savesWhileRunning: Bool { writesAOF || hasSavePoints }
 
     /// Whether the server is known to write its RDB file when a service manager stops it.
     package var savesAtShutdown: Bool { hasAllSettings && ShutdownBehavior { self[$0] }.savesRDB }
@@ -33,6 +36,15 @@ extension Server {
     package var configFile: String? { info?["config_file"] }
     package var hasACLFile: Bool { self["aclfile"]?.isEmpty == false }
 
+    /// The path of its binary, according to INFO.
+    package var executable: String? { info?["executable"] }
+
+    /// The absolute path of the file that a setting names; nil if it names none, or if that or `dir` is unknown.
+    package func path(in setting: String) -> String? {
+        guard let name = self[setting], !name.isEmpty else { return nil }
+        return name.hasPrefix("/") ? name : self["dir"].map { FilePath.absolute(name, in: $0) }
+    }
+
     /// What its command counters reveal about changes since its start.
     package var changes: RuntimeChanges { RuntimeChanges(commandStats) }
 
@@ -44,26 +56,26 @@ extension Server {
     /// A new reply to INFO includes the counters, whereas a scan reads them in its second batch.
     var commandStats: [InfoText.Entry] {
         let own = info?.entries(in: "commandstats") ?? []
-        return own.isEmpty ? replies.sample.details?.commandStats ?? [] : own
+        return own.isEmpty ? details?.commandStats ?? [] : own
     }
 
     /// The total number of calls of these commands, which are named as in INFO commandstats.
-    package func calls(of commands: Set<String>) -> Int { replies.sample.details?.calls(of: commands) ?? 0 }
+    package func calls(of commands: Set<String>) -> Int { details?.calls(of: commands) ?? 0 }
 
     /// Whether a mark in the script cache can show that the last change was saved; a reset makes the counters ambiguous.
     package var canProveSave: Bool {
-        guard let details = replies.sample.details else { return false }
+        guard let details else { return false }
         let user = details.users.first { $0.user == details.user }
         return calls(of: ["config|resetstat"]) == 0 && user?.allows("script|load") != false
     }
 
     package var hasCachedScripts: Bool { hasCounted("number_of_cached_scripts") }
 
-    package var libraryNames: [String] { replies.sample.details?.libraries.map(\.name) ?? [] }
+    package var libraryNames: [String] { details?.libraries.map(\.name) ?? [] }
 
     /// The names of the function libraries whose code contains a match.
     package func libraryNames(matching pattern: some RegexComponent) -> [String] {
-        replies.sample.details?.libraryNames(matching: pattern) ?? []
+        details?.libraryNames(matching: pattern) ?? []
     }
 
     /// Whether a server that relies on its RDB file has received keys, by MIGRATE or by an atomic migration.
@@ -92,7 +104,7 @@ extension Server {
     package func commandLine(bytes: Int?) -> CommandLineSize {
         CommandLineSize(
             bytes: bytes,
-            binary: info?["executable"],
+            binary: executable,
             file: configFile,
             isSupervised: self["supervised"] == "systemd"
         )

@@ -74,6 +74,9 @@ extension Server {
         return count > 0 && self["min-replicas-max-lag"] != "0" ? count : nil
     }
 
+    /// Whether it has FAILOVER, CLIENT PAUSE WRITE and CLIENT UNPAUSE, which came with 6.2.
+    package var canPauseWrites: Bool { versionNumber >= 60_200 }
+
     package var isShuttingDown: Bool { info?["shutdown_in_milliseconds"] != nil }
 
     /// Whether the server is known not to run, or not to respond to anyone.
@@ -85,8 +88,7 @@ extension Server {
 
     /// The number of clients, without rcdoctor and a replica's link to its master, which `connected_clients` includes.
     package var clients: Int? {
-        let masterLinks = info?["master_link_status"] == "up" ? 1 : 0
-        return info?.clientCount(ownConnections: ownConnections).map { max(0, $0 - masterLinks) }
+        info?.clientCount(ownConnections: ownConnections).map { max(0, $0 - (isLinkUp ? 1 : 0)) }
     }
 
     /// The connections that count towards `maxclients`.
@@ -95,10 +97,32 @@ extension Server {
     }
 
     package var hasSubscribers: Bool { hasCounted("pubsub_channels") || hasCounted("pubsub_patterns") }
-    /// See `NodeSample.hasApplicationClients`.
-    package var hasApplicationClients: Bool { replies.sample.hasApplicationClients }
+
     /// Whether a Sentinel is connected to this server, even one that fails to authenticate.
-    var hasSentinelClients: Bool { replies.sample.hasSentinelClients }
+    var hasSentinelClients: Bool {
+        guard let details else { return false }
+        return details.clients.contains { $0.sentinel != nil } || !details.refusedSentinels.isEmpty
+    }
+
+    /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
+    var hostsOfActiveSentinels: Set<String> {
+        let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }
+        return Set(commandConnections.filter { ($0.idleSeconds ?? 0) < 5 }.map(\.host))
+    }
+
+    /// Whether it has clients besides replicas, Sentinels, and tools that only ask about the server.
+    ///
+    /// Also true if it refused to list its clients.
+    package var hasApplicationClients: Bool {
+        guard let clients = details?.clients, !clients.isEmpty else { return details != nil }
+        return clients.contains { client in
+            guard client.own != true, client.sentinel == nil, ["normal", "pubsub"].contains(client.kind) else {
+                return false
+            }
+            let name = client.command?.prefix { $0 != "|" } ?? ""
+            return !["info", "cluster", "config", "client", "acl", "memory"].contains(name)
+        }
+    }
 
     /// Whether clients and peers reach the server at an address that protected mode does not accept.
     var hasNetworkAddress: Bool { name.endpoint?.isOnlyLocal == false }

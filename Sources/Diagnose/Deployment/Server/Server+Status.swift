@@ -60,9 +60,7 @@ extension Server {
         if connection == .loading || info?["loading"] == "1" { return .loading }
         if hasFailed { return .failed }
         if let connection, connection != .answered { return .unknown }
-        if let info, info["master_link_status"] == "down" {
-            return ReplicationInfo(info)?.isReceivingSync == true ? .syncing : .linkDown
-        }
+        if isLinkDown { return replication?.isReceivingSync == true ? .syncing : .linkDown }
         if flags.failed > 0 || flags.suspected > 0 { return .suspected }
         if isClusterDown { return .clusterDown }
         if role == .master, case .readOnly = service { return .readOnly }
@@ -76,7 +74,7 @@ extension Server {
     package mutating func measureLag(behind master: Server?) {
         lag = nil
         isLagging = false
-        guard info?["master_link_status"] == "up", let offset = figure("slave_repl_offset"),
+        guard isLinkUp, let offset = figure("slave_repl_offset"),
             let masterInfo = master?.info, let end = master?.figure("master_repl_offset")
         else { return }
         lag = max(0, end - offset)

@@ -19,6 +19,8 @@ package struct Server: Sendable {
     package let name: NodeName
     /// The result of querying the node; nil if it was not queried.
     package internal(set) var connection: NodeState?
+    /// Whether the user named this node, as opposed to it being discovered.
+    package internal(set) var isSeed = false
     /// The name of its host, if that says more than its address.
     package var host: String?
     /// The cloud service that runs it, if one does.
@@ -44,13 +46,13 @@ package struct Server: Sendable {
     // MARK: - What it says itself
 
     var info: InfoText?
-    /// `none` in the partial model of a poll, and in most snapshots.
+    /// `none` in most snapshots.
     private(set) var replies = Replies.none
     /// Whether `info` is a complete reply, and not the fields that were read from the facts.
     private(set) var hasReplied = false
     /// The version that an event has installed.
     var installedVersion: ServerVersion?
-    /// The values that take precedence over `replies`: those from the facts, and those that events have set.
+    /// The values that take precedence over `replies`: those of a snapshot, and those that events have set.
     var settings: [String: String] = [:]
     package var credentials = NodeCredentials()
     /// Whether `credentials` are those in its files.
@@ -100,8 +102,9 @@ package struct Server: Sendable {
 
     mutating func attach(_ sample: NodeSample) {
         replies = Replies(sample)
+        isSeed = sample.isSeed
         update(sample.info, view: sample.nodes)
-        guard let details = sample.details else { return }
+        guard let details else { return }
         let listed = Dictionary(details.libraries.map { ($0.name, $0.code) }) { first, _ in first }
         libraries = listed.count < figure("number_of_libraries") ?? 0 ? nil : listed
     }
@@ -135,8 +138,7 @@ package struct Server: Sendable {
     package var uptimeSeconds: Int? { figure("uptime_in_seconds") }
     /// Whether it has responded as a Sentinel; `Deployment.isSentinel` also knows those that have not.
     package var isSentinel: Bool { role == .sentinel && hasInfo }
-    /// Whether the user named this node, as opposed to it being discovered.
-    package var isSeed: Bool { replies.sample.isSeed }
+    var details: DetailFacts? { replies.sample.details }
     package var hasInfo: Bool { info != nil }
     package var isExamined: Bool { connection == .answered }
     var wasQueried: Bool { replies !== Replies.none }

@@ -28,8 +28,8 @@ package struct NodeTable: Sendable {
     /// Creates the table from the facts of an examination.
     ///
     /// - Throws: `DatabaseError` if the store cannot be read.
-    package init(_ store: FactStore, samples: [NodeSample] = [], labels: NodeLabels) throws {
-        self.init(nodes: try store.read { try Server.allWithReplies(in: $0, samples: samples) }, labels: labels)
+    package init(_ store: FactStore, labels: NodeLabels) throws {
+        self.init(nodes: try store.read { try Server.allWithReplies(in: $0) }, labels: labels)
     }
 
     init(nodes: [Server], labels: NodeLabels) {

@@ -34,8 +34,7 @@ struct ReadinessCheck: SafetyCheck {
     private func obstacle(toPromoting name: NodeName, over master: Server) -> GateRefusal? {
         let scanned = gate.scanned
         if let service = master.managedService { return .promotion(.managed(service: service)) }
-        // FAILOVER, CLIENT PAUSE WRITE and CLIENT UNPAUSE came with 6.2.
-        if !scanned.isCluster, master.versionNumber < 60_200 { return .promotion(.noFailoverCommand) }
+        if !scanned.isCluster, !master.canPauseWrites { return .promotion(.noFailoverCommand) }
         if scanned.scan.leasedNodes.contains(name) { return .service(gate.lease(of: [name])) }
         if let delay = scanned.delay(of: name) { return .service(delay) }
         guard let replica = deployment.running(name) else { return nil }

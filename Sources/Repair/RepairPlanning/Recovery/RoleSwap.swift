@@ -82,8 +82,7 @@ struct RoleSwap {
             Condition(replica.name, kind: .syncEnded(host: address.host, port: address.port)),
         ]
         steps[steps.count - 1].verification.timeout = Self.syncTimeout
-        let version = replica.versionNumber
-        guard version >= 60_200 else {
+        guard replica.canPauseWrites else {
             steps += [master, replica.name].map { step(on: $0, title: "persist the roles", action: .rewriteConfig) }
             return ProcedureResult(
                 steps: steps,

@@ -21,12 +21,11 @@ package struct UpgradePlanner {
     /// Plans the rolling upgrade of all servers that don't run the target version yet.
     ///
     /// - Parameter executable: the path of the new server; nil if it is installed in place of the old one.
-    /// - Throws: a database error if the facts can't be read. An unsafe step sets `isBlocked` instead.
-    package static func plan(to target: UpgradeTarget, executable: String?, in examination: Examination) throws
-        -> UpgradePlan
+    /// - Returns: a plan with `isBlocked` if a step is unsafe.
+    package static func plan(to target: UpgradeTarget, executable: String?, in examination: Examination) -> UpgradePlan
     {
-        var planner = UpgradePlanner(try UpgradeScope(examination, target: target, executable: executable))
-        try planner.completePlan()
+        var planner = UpgradePlanner(UpgradeScope(examination, target: target, executable: executable))
+        planner.completePlan()
         return planner.plan
     }
 
@@ -40,7 +39,7 @@ package struct UpgradePlanner {
     }
 
     /// Adds the notes, the preparation and the steps, unless the upgrade is impossible or already done.
-    private mutating func completePlan() throws {
+    private mutating func completePlan() {
         blockForUnqueriedMembers()
         guard !plan.isBlocked, plan.isPossible, !scope.remainingServers.isEmpty else { return }
 
@@ -112,7 +111,7 @@ package struct UpgradePlanner {
         // Unsupported ACL rules are also a finding, and the operator may have overridden its rule.
         let findingBlocksUpgrade = examination.diagnosis.blockers.contains { $0.blocks(.upgrade) }
         for server in scope.remainingServers {
-            if server.hasUnsupportedACLRules, findingBlocksUpgrade {
+            if examination.deployment.scan.nodesWithUnsupportedUsers.contains(server.node), findingBlocksUpgrade {
                 throw PlanningError(RequestObstacle.unsupportedACLRules(server.node, target: target))
             }
             guard server.leavesValkey(for: target.version) else { continue }
@@ -168,7 +167,7 @@ package struct UpgradePlanner {
     private mutating func addNotesOnFiles() {
         addNoteOnClusterBus()
         // An AOF holds no replication ID (Redis 7.2.11, 8.8.0, Valkey 9.1.0), although 8.8.0 restores the offset.
-        if scope.remainingServers.contains(where: { $0.role == .replica && $0.usesAOF }) {
+        if scope.remainingServers.contains(where: { $0.role == .replica && $0.writesAOF }) {
             plan.notes.append(
                 language.localized("Each replica with appendonly yes needs a full sync after its restart.")
             )
@@ -200,7 +199,7 @@ package struct UpgradePlanner {
                 )
             )
         }
-        if scope.remainingServers.contains(where: { $0.role == .replica && !$0.inCluster }) {
+        if scope.remainingServers.contains(where: { $0.role == .replica && !$0.isInClusterMode }) {
             plan.notes.append(
                 language.localized("After a failover, update or remove any --replicaof in the servers' start commands.")
             )

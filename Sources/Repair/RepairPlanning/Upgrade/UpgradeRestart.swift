@@ -31,7 +31,7 @@ struct UpgradeRestart {
     ///   7.2.11 rejects, and 7.2.11 sends XREADGROUP NOACK as an XGROUP SETID that 6.2.6 rejects.
     func withoutOwnData(forcesFullSync: Bool) -> [UpgradeInstruction] {
         // An AOF may hold commands that the older version does not know, and does not spare a replica its full sync.
-        let hasNewerAOF = server.usesAOF && server.isDowngraded(by: target.version)
+        let hasNewerAOF = server.writesAOF && server.isDowngraded(by: target.version)
         var paths: [String] = []
         if hasUnreadableFiles || hasNewerAOF {
             paths = [server.rdbFile, server.aofPath]
@@ -46,9 +46,11 @@ struct UpgradeRestart {
     /// Writes are paused until the server exits, so the saved data is complete however the server is stopped.
     var withOwnData: [UpgradeInstruction] {
         let keyspace = [command("INFO", "keyspace")]
-        var instructions = [waitForPersistence("aof_enabled:\(server.usesAOF ? 1 : 0) \(Self.idleAOFFields)")]
+        var instructions = [waitForPersistence("aof_enabled:\(server.writesAOF ? 1 : 0) \(Self.idleAOFFields)")]
         instructions += [pauseWrites] + checkFeatures + saveData + suspendEviction + saveConfig
-        instructions.append(checkSettings(startSettings))
+        var changes = ["appendonly": loadsAOF ? "yes" : "no"]
+        if server.evictionPolicy != nil { changes["maxmemory-policy"] = "noeviction" }
+        instructions.append(checkSettings(server.settings.map { ($0, changes[$0] ?? $1) }))
         instructions.append(UpgradeInstruction(language.localized("Note the number of keys:"), commands: keyspace))
         instructions += stopAndStart(movingAway: hasUnreadableFiles ? [server.rdbFile] : [])
         let comparison = language.localized(
@@ -59,7 +61,9 @@ struct UpgradeRestart {
         instructions += restoreSettings
         // A later start would load this file, which the server never updates.
         if server.isVolatile, !hasUnreadableFiles { instructions.append(moveAway([server.rdbFile])) }
-        if server.inCluster { instructions.append(wait(for: "cluster_state:ok", from: command("CLUSTER", "INFO"))) }
+        if server.isInClusterMode {
+            instructions.append(wait(for: "cluster_state:ok", from: command("CLUSTER", "INFO")))
+        }
         return instructions
     }
 
@@ -84,15 +88,7 @@ struct UpgradeRestart {
     // MARK: - A master's own data
 
     /// Data in an unreadable RDB format is exported as an AOF of plain commands.
-    private var loadsAOF: Bool { server.usesAOF || hasUnreadableFiles }
-
-    /// The settings with which the new binary must start.
-    private var startSettings: [String: String] {
-        var settings = server.settings
-        settings["appendonly"] = loadsAOF ? "yes" : "no"
-        if server.evictionPolicy != nil { settings["maxmemory-policy"] = "noeviction" }
-        return settings
-    }
+    private var loadsAOF: Bool { server.writesAOF || hasUnreadableFiles }
 
     /// Another version may need more memory for the same keys, as Redis 7.2.11 does compared with Valkey 9.1.0.
     private var suspendEviction: [UpgradeInstruction] {
@@ -132,7 +128,7 @@ struct UpgradeRestart {
     private var saveData: [UpgradeInstruction] {
         var lines = [command("SAVE")]
         if hasUnreadableFiles { lines.append(command("CONFIG", "SET", "aof-use-rdb-preamble", "no")) }
-        if server.usesAOF {
+        if server.writesAOF {
             lines.append(command("BGREWRITEAOF"))
         } else if loadsAOF {
             lines.append(command("CONFIG", "SET", "appendonly", "yes"))
@@ -144,11 +140,8 @@ struct UpgradeRestart {
 
     /// CONFIG REWRITE updates a line in place even if a later `include` overrides it, and of the `save` lines after an
     /// `include` only the last takes effect (Redis 7.2.11, Valkey 9.1.0).
-    private func checkSettings(_ values: [String: String]) -> UpgradeInstruction {
-        let lines = (UpgradeServer.dataSettings + ["maxmemory", "maxmemory-policy"]).compactMap { name in
-            values[name].map { value in "\(name) \"\(value)\"" }
-        }
-        let list = language.names(lines)
+    private func checkSettings(_ values: [(name: String, value: String)]) -> UpgradeInstruction {
+        let list = language.names(values.map { "\($0) \"\($1)\"" })
         guard rewritesConfig else {
             return UpgradeInstruction(language.localized("Make sure that the server will start with: \(list)"))
         }
@@ -161,7 +154,7 @@ struct UpgradeRestart {
         let changes = restoreEviction + restorePersistence
         guard !changes.isEmpty else { return [] }
         // The operator may have raised the limit.
-        let original = server.settings.filter { setting in setting.key != "maxmemory" }
+        let original = server.settings.filter { $0.name != "maxmemory" }
         return changes + saveConfig + [checkSettings(original)]
     }
 
@@ -181,7 +174,7 @@ struct UpgradeRestart {
     private var restorePersistence: [UpgradeInstruction] {
         guard hasUnreadableFiles else { return [] }
         var lines: [String] = []
-        if !server.usesAOF {
+        if !server.writesAOF {
             if !server.isVolatile { lines.append(command("SAVE")) }
             lines.append(command("CONFIG", "SET", "appendonly", "no"))
         }

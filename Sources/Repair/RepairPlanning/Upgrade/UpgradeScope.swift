@@ -16,12 +16,11 @@ struct UpgradeScope {
 
     var language: Language { examination.language }
 
-    /// - Throws: a database error if the facts can't be read.
-    init(_ examination: Examination, target: UpgradeTarget, executable: String?) throws {
+    init(_ examination: Examination, target: UpgradeTarget, executable: String?) {
         self.examination = examination
         self.target = target
         self.executable = executable
-        servers = try examination.upgradeServers()
+        servers = examination.deployment.nodes.compactMap(UpgradeServer.init)
         remainingServers = servers.filter { !target.isReached(by: $0.version) }
         commands = UpgradeCommands(examination)
     }

@@ -61,7 +61,7 @@ struct UpgradeStepPlanner {
     }
 
     private mutating func upgradeMaster(_ master: UpgradeServer) throws(PlanningError) {
-        if master.inCluster, !master.ownsSlots {
+        if master.isInClusterMode, !master.ownsSlots {
             try restart(master, reason: .withoutSlots)
             return
         }
@@ -148,7 +148,7 @@ struct UpgradeStepPlanner {
     private func needsRewrite(_ server: UpgradeServer, loadsOwnData: Bool) -> Bool {
         // The config file of a container is often read-only, or generated at each start.
         guard server.role != .sentinel, server.configFile != nil, !commands.isInContainers else { return false }
-        if loadsOwnData || !server.inCluster { return true }
+        if loadsOwnData || !server.isInClusterMode { return true }
         // A cluster node has its role in nodes.conf, so only the settings for its data files matter.
         let differences = files.differingEntries(of: server.node, for: .config)
         return UpgradeServer.dataSettings.contains { differences.contains(.setting($0)) }
@@ -165,7 +165,7 @@ struct UpgradeStepPlanner {
             return [UpgradeInstruction(warning)]
         }
         var checks: [UpgradeInstruction]
-        if scope.hasOnlyCommandLine(server), !server.inCluster {
+        if scope.hasOnlyCommandLine(server), !server.isInClusterMode {
             checks = commands.okToStop(replicaWithoutConfigFile: server.node)
         } else {
             checks = [commands.okToStop(server.node)]
@@ -215,7 +215,7 @@ struct UpgradeStepPlanner {
         scope.servers.filter { server in
             guard server.master == master.node else { return false }
             let willBeRestarted = !target.isReached(by: server.version)
-            return server.isLinked || willBeRestarted
+            return server.isLinkUp || willBeRestarted
         }
     }
 
@@ -240,7 +240,7 @@ struct UpgradeStepPlanner {
             return false
         }
 
-        if master.inCluster {
+        if master.isInClusterMode {
             let isOnlyCandidate = candidates.count(where: { $0.noFailoverSetting == nil }) == 1
             try handOverInCluster(master, to: best.node, isOnlyCandidate: isOnlyCandidate)
         } else if let sentinel = deployment.copies.sentinels.first(where: { $0.master == master.node }) {

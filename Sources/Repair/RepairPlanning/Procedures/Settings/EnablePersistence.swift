@@ -18,9 +18,9 @@ struct EnablePersistence: Procedure {
         }
         let replica = deployment.running(finding.row["replica"]?.nodeName)
         let others = [replica].compactMap { $0 } + deployment.masters.filter { $0.name != master.name }
-        let example = others.first { Self.saves($0) }
+        let example = others.first(where: \.savesWhileRunning)
         let nodes = [master] + (replica == nil ? deployment.liveReplicas(of: id) : [])
-        let changes = nodes.filter { !Self.saves($0) }.flatMap { node in
+        let changes = nodes.filter { !$0.savesWhileRunning }.flatMap { node in
             ["save", "appendonly"].compactMap { name in
                 let wanted = example.map { $0[name] ?? "" } ?? (name == "appendonly" ? "yes" : nil)
                 return wanted.flatMap { SettingChange(of: name, on: node, to: $0) }
@@ -34,7 +34,4 @@ struct EnablePersistence: Procedure {
         return result
     }
 
-    private static func saves(_ node: Server) -> Bool {
-        node["appendonly"] == "yes" || node["save"]?.isEmpty == false
-    }
 }

@@ -15,7 +15,7 @@ struct EndPause: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.deployment.running(finding.row["node"]?.nodeName),
-            node.versionNumber >= 60_200,
+            node.canPauseWrites,
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
             !node.isFailingOver
         else { return ProcedureResult() }
