@@ -27,8 +27,9 @@ struct BackupCommand: ResultCommand, ClusterFlags {
             The directory must be new or empty. An ACL user needs +psync and +replconf.
             To verify a backup later, run rcdoctor scan DIRECTORY.
 
-            Exit status: 0 the backup is complete, 2 keys may be missing from it or a file is
-            not verified, 3 nothing was saved, 69 no target reachable, 77 wrong password.
+            Exit status: 0 the backup is complete, 2 keys may be missing from it or a
+            file is not verified, 3 nothing was saved, 69 no target reachable,
+            77 wrong password.
             """
     )
 
