@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Facts
 import GRDB
+import Localization
 import SampleCluster
 import TestSupport
 import Testing
@@ -40,6 +41,18 @@ import Testing
         )
         let verdict = Gate(examination).evaluate(.set("maxmemory", .text("9000000")), on: "127.0.0.1:9001")
         #expect(verdict.refusals.contains { if case .secondMaster = $0 { true } else { false } } == rejectsWrites)
+    }
+
+    @Test("a higher maxmemory has a warning if the data exceeds it too", arguments: [1_500_000, 9_000_000])
+    func higherLimit(bytes: Int) throws {
+        var cluster = try SampleCluster()
+        cluster[9001].infoLines = ["used_memory:2000000", "maxmemory:1000000", "maxmemory_policy:noeviction"]
+        let verdict = Gate(try Examining(cluster).examination).evaluate(
+            .set("maxmemory", .text("\(bytes)")),
+            on: "127.0.0.1:9001"
+        )
+        #expect(verdict.refusal == nil)
+        #expect(verdict.warning(in: .english).contains("still be rejected") == (bytes < 2_000_000))
     }
 
     // MARK: - Votes
@@ -125,15 +138,16 @@ import Testing
             }
             var sentinel = node(port, info: "redis_mode:sentinel")
             sentinel.sentinel = SentinelView(masters: [group])
+            if !listsPeers { sentinel.sentinel?.refusal = "NOPERM" }
             return sentinel
         }
         let master = node(9000, info: "# Replication\nrole:master\n# Cluster\ncluster_enabled:0")
         let examination = try Examining(SampleCluster()) { $0.nodes = [master] + sentinels }.examination
         let refusal = Gate(examination).evaluateStop(of: sentinels.prefix(stoppedCount).map(\.name)).refusal
-        if case .stop(.noQuorum(let quorum)) = refusal {
-            #expect(quorum.votes == 1 && (!listsPeers || stoppedCount == 2))
-        } else {
-            #expect(refusal == nil && listsPeers && stoppedCount == 1)
+        switch refusal {
+        case .stop(.noQuorum(let quorum)): #expect(quorum.votes == 1 && listsPeers && stoppedCount == 2)
+        case .service(.unexamined(_, state: .noPermission)): #expect(!listsPeers)
+        default: #expect(refusal == nil && listsPeers && stoppedCount == 1)
         }
     }
 

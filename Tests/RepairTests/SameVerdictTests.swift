@@ -135,6 +135,45 @@ import Testing
         #expect(Outcome(plan) == (setting == "masterauth" ? .safe : .refused))
     }
 
+    @Test(
+        "a replica that can log in gets only credentials that a server accepts",
+        arguments: [
+            ("masteruser nobody", true), ("masterauth wrong", true), ("masterauth spare", false),
+            // The other half of these credentials may follow.
+            ("masteruser app", false), ("masterauth for-clients", false),
+        ]
+    )
+    func credentials(setting: String, isRefused: Bool) throws {
+        let change = Change(
+            command: "CONFIG SET \(setting)",
+            node: Self.replica,
+            expected: isRefused ? .refused : .safe
+        )
+        let examination = try examine(change, policy: ReportPolicy(), customFile: "/ours.yaml")
+        #expect(Outcome(repair(in: examination)) == change.expected)
+        #expect(try advice(change, in: examination) == change.expected)
+    }
+
+    @Test("a master gets no password that its replica lacks", arguments: ["", "secret"])
+    func firstPassword(masterauth: String) throws {
+        let examination = try Examining(SampleCluster()) { sample in
+            for index in sample.nodes.indices {
+                sample.nodes[index].config = ConfigReply(pairs: [("masteruser", "default"), ("masterauth", masterauth)])
+                sample.nodes[index].details = DetailFacts(
+                    users: ACLRules.users(in: ["user default on nopass ~* &* +@all"])
+                )
+            }
+        }.examination
+        for action in [Action.set("requirepass", .text("secret")), .setUser("default", rules: .plain(">secret"))] {
+            let refusal = Gate(examination).evaluate(action, on: "127.0.0.1:9001").refusal
+            if case .lockout = refusal {
+                #expect(masterauth.isEmpty)
+            } else {
+                #expect(refusal == nil && !masterauth.isEmpty)
+            }
+        }
+    }
+
     @Test("a step of a custom rule names the rule's file")
     func source() throws {
         let plan = repair(in: try examine(Self.changes[0], policy: ReportPolicy(), customFile: "/ours.yaml"))

@@ -1,11 +1,15 @@
 tests:
-  - name: one Sentinel has no peers, and the list of the other timed out
+  - name: one Sentinel has no peers, and the lists of the others are missing
     given:
-      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:1" }]
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }, { node: "s:3", id: cc }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1" }
+        - { node: "s:2", name: main, master: "h:1" }
+        - { node: "s:3", name: main, master: "h:1" }
       collection:
         - { node: "s:1", collector: SENTINEL MASTERS, status: ok }
         - { node: "s:2", collector: SENTINEL MASTERS, status: timed_out }
+        - { node: "s:3", collector: SENTINEL MASTERS, status: denied }
     expect: [{ node: "s:1" }]
   - name: two names for one master
     given:

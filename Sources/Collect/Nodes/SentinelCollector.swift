@@ -1,3 +1,4 @@
+import Facts
 import RESP
 import Samples
 import ServerConnection
@@ -20,6 +21,9 @@ struct SentinelCollector {
         }
         let answers = await ask(queries)
         view.hasMissingReplies = first.isEmpty || answers.count < queries.count
+        // Otherwise, a denied list would look like an empty one.
+        let lists = answers.indices.filter { $0 % 3 != 2 }.compactMap { answers[$0].error?.description }
+        view.refusal = view.refusal ?? lists.first { CollectionStatus(refusal: $0) == .denied }
         for (index, master) in masters.enumerated() {
             var watched = SentinelView.Master(master)
             let place = index * 3

@@ -18,7 +18,7 @@ package struct SentinelView: Sendable {
 
     /// The reply to SENTINEL MYID.
     package var id: String?
-    /// The error reply to SENTINEL MASTERS.
+    /// The error reply to SENTINEL MASTERS, or the denial of a list of replicas or peers.
     package var refusal: String?
     /// Whether the connection failed or timed out, so that masters, replicas or peers may be missing.
     package var hasMissingReplies = false

@@ -28,7 +28,7 @@ struct EffectPredictor {
         case .saveNodesConf, .openSlots, .setEpoch, .onHost(.restore), .onHost(.putBackEdits): break
         case .deleteUser(let name):
             effects.disruptsClients = true
-            if !terms.restoresEarlierState { effects.userChange = (name, nil) }
+            effects.userChange = (name, nil)
         case .flushSlots, .killScript, .flushScripts, .deleteLibrary, .disconnectSubscribers:
             effects.disruptsClients = true
         case .clearFile(let file): effects.writtenFile = file
@@ -41,13 +41,16 @@ struct EffectPredictor {
         case .set(let name, let value): set(ConfigName.canonical(name), to: value)
         case .setUser(let name, let rules):
             setUser(rules: rules)
-            if !terms.restoresEarlierState { effects.userChange = (name, rules) }
+            effects.userChange = (name, rules)
         case .unknown(let argv):
             effects.unknownCommand = argv
             effects.exposesSecret = argv.contains(where: \.isSecret)
             reconnect(node)
 
-        case .sentinelSet(_, let name, let value):
+        case .sentinelSet(let group, let name, let value):
+            if ["auth-user", "auth-pass"].contains(name.lowercased()) {
+                effects.loginChange = (value, isUser: name.lowercased() == "auth-user", group)
+            }
             effects.exposesSecret = value.isSecret && name.lowercased() != "auth-pass"
             changeSentinel()
         case .sentinelReset: changeSentinel()
@@ -116,6 +119,7 @@ struct EffectPredictor {
                 effects.transfers = [.init(kind: .slots, holder: move.source.node, receiver: move.target.node)]
             }
         }
+        if terms.restoresEarlierState { (effects.userChange, effects.loginChange) = (nil, nil) }
         effects.promotion?.candidates = terms.successors
         if let promotion = effects.promotion { effects.transfers = transfers(by: promotion) }
     }
@@ -150,10 +154,15 @@ struct EffectPredictor {
         case .fileLocation: effects.disruptsClients = true
         case .replication, nil: reconnect(node)
         case .replicationLogin:
+            effects.loginChange = (value, isUser: name == "masteruser", group: nil)
             reconnect(node, asMaster: false)
             guard let master = copies[node].master, copies[node].process?.linkIsUp == false else { break }
             if deployment.login(.replication, from: node, to: master)?.refusal != nil { attach(to: master, as: .new) }
         case .access:
+            if name == "requirepass" {
+                let rule = value.literal.map { .text($0.isEmpty ? "nopass" : ">" + $0) } ?? value.marked(">")
+                effects.userChange = (AccessControl.defaultUser, [.text("resetpass"), rule])
+            }
             effects.disruptsClients = true
             reconnect(node)
         case .announcement:

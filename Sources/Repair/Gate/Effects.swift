@@ -156,6 +156,8 @@ struct Effects {
     var enablesUser = false
     /// An ACL user that gets these rules, or is deleted if they are nil.
     var userChange: (name: String, rules: [CommandWord]?)?
+    /// The user or the password with which a replica, or a Sentinel for one group, logs in from now on.
+    var loginChange: (value: CommandWord, isUser: Bool, group: String?)?
     /// Whether a password is sent anywhere but to a setting for credentials.
     var exposesSecret = false
     /// The CONFIG REWRITE and ACL SAVE commands that servers run, including those that a Sentinel sends.

@@ -58,6 +58,9 @@ extension Server {
         }
     }
 
+    /// Whether this Sentinel does not let rcdoctor list its masters, replicas or peers.
+    package var deniesLists: Bool { replies.sample.sentinel?.refusal != nil }
+
     /// Whether the node has responded, and, as a Sentinel, has replied to the queries about all its groups.
     package var isFullyExamined: Bool { isExamined && replies.sample.sentinel?.isComplete != false }
 }

@@ -13,6 +13,16 @@ struct LinkCheck: SafetyCheck {
         if let (name, words) = effects.userChange {
             verdict.refuse(lockout(changing: name, on: effects.node, by: words))
         }
+        if let (word, isUser, group) = effects.loginChange, word.isSecret || word.literal != nil,
+            let value = gate.vault[word],
+            let login = deployment.lockout(
+                of: effects.node,
+                in: group,
+                sending: isUser ? .user(value.reveal()) : .password(value)
+            )
+        {
+            verdict.refuse(.unacceptedCredential(login.origin, server: login.target))
+        }
         for link in effects.links {
             // If the old master can't authenticate, FAILOVER waits forever, and neither server accepts writes.
             if link.kind == .replacement {

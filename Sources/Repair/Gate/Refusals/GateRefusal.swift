@@ -25,6 +25,7 @@ package enum GateRefusal: Refusal {
     case nodeWouldExit(NodeName, finding: FindingRefusal)
     case noRoomForBackup(NodeName, directory: String, bytes: Int)
     case lockout(NodeName, user: String, server: NodeName)
+    case unacceptedCredential(NodeName, server: NodeName)
     case finding(FindingRefusal)
     case service(ServiceObstacle)
     case stop(StopObstacle)
@@ -157,6 +158,13 @@ package enum GateRefusal: Refusal {
                 """
                 \(node) logs in to \(server) as the user \"\(user)\", and would be rejected when it reconnects. \
                 Give it other credentials first.
+                """
+            )
+        case .unacceptedCredential(let node, let server):
+            language.localized(
+                """
+                \(server) does not accept this user or password, so \(node) would be rejected when it reconnects. \
+                Add it on the servers first.
                 """
             )
         case .finding(let refusal): refusal.text(in: language)

@@ -9,7 +9,7 @@ extension Server {
         .wouldRejectWrites(name, used: countedMemory, limit: maxMemory ?? 0)
     }
     private var wouldEvict: MemoryShortage { .wouldEvict(name, used: countedMemory, limit: maxMemory ?? 0) }
-    private var isOutOfMemory: Bool { refusalsAsMaster(goodReplicas: nil).contains(.outOfMemory) }
+    var isOutOfMemory: Bool { refusalsAsMaster(goodReplicas: nil).contains(.outOfMemory) }
 
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
     package func memoryShortage(for bytes: Int) -> MemoryShortage? {

@@ -46,6 +46,8 @@ extension SettingChange {
         switch name {
         case "maxmemory" where number == 0:
             language.localized("without a limit, the server may use up the memory of its host")
+        case "maxmemory" where server?.setting(name, to: new).isOutOfMemory == true:
+            language.localized("the data exceeds the new limit too, so writes will still be rejected")
         case "maxmemory-policy" where new == "noeviction":
             language.localized("writes will be rejected when the memory is full")
         case "maxmemory-policy":

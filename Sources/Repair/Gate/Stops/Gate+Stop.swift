@@ -91,6 +91,9 @@ extension Gate {
                 }
                 continue
             }
+            if let hidden = reports.first(where: { deployment.running($0.sentinel)?.deniesLists == true }) {
+                return verdict.refuse(.service(.unexamined(hidden.sentinel, state: .noPermission)))
+            }
             let denials = reports.flatMap { report in
                 report.peers(in: [.refusing]).compactMap {
                     deployment.login(.sentinelPeer, from: report.sentinel, to: $0)?.refusal
