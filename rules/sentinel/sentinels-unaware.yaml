@@ -14,7 +14,8 @@ sql: |
   WHERE NOT EXISTS (
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
-    AND a.node NOT IN (SELECT t.node FROM collection AS t WHERE t.collector = 'SENTINEL MASTERS' AND t.status <> 'ok')
+    AND a.node NOT IN (SELECT t.node FROM collection AS t
+      WHERE t.status = 'timed_out' OR t.status = 'denied' AND t.collector = 'SENTINEL MASTERS')
   GROUP BY a.node, a.name, a.master
 message: "The Sentinel {node:node} has not discovered the Sentinel {other:node}, although both monitor the same master"
 cause: "{why}"

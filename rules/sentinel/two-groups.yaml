@@ -17,7 +17,8 @@ sql: |
   JOIN sentinel_master AS b ON b.master = r.replica AND (b.node <> r.node OR b.name <> r.name)
   -- Sentinels that know each other belong to one group, and will soon agree on the master.
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
-    AND r.node NOT IN (SELECT t.node FROM collection AS t WHERE t.collector = 'SENTINEL MASTERS' AND t.status <> 'ok')
+    AND r.node NOT IN (SELECT t.node FROM collection AS t
+      WHERE t.status = 'timed_out' OR t.status = 'denied' AND t.collector = 'SENTINEL MASTERS')
   GROUP BY r.replica
 message: >-
   {server:node} is the master of the group "{name}", but the Sentinels of the group "{old_name}" keep making it a
