@@ -64,28 +64,31 @@ import Testing
 
     @Test("an interrupted restore stops its temporary server, and removes that server's copy of the data")
     func restore() async throws {
-        try await with { directory in
-            let backup = directory.file("backup")
-            mkdir(backup, 0o700)
-            try directory.write("", to: "backup/redis.conf")
-            let script = """
-                #!/bin/sh
-                pwd >\(directory.file("started"))
-                while [ -e \(directory.file("started")) ]; do sleep 0.05; done
-                exec redis-server "$@"
-                """
-            try directory.write(script, to: "server")
-            chmod(directory.file("server"), 0o700)
-            let restore = try directory.startDoctor([
-                "fix", "127.0.0.1:1", "--restore", backup, "--server", directory.file("server"),
-            ])
-            try await wait(for: "the server's start") { directory.read("started")?.hasSuffix("\n") == true }
-            let copy = String(try #require(directory.read("started")).dropLast())
-            restore.process.signal(SIGINT)
-            unlink(directory.file("started"))
-            let run = try await restore.end()
-            #expect(run.exit == 130, "\(run.text)")
-            #expect(access(copy, F_OK) != 0)
+        try await TestServer.with { target in
+            try await with { directory in
+                let backup = directory.file("backup")
+                mkdir(backup, 0o700)
+                // Unlike an RDB file, an AOF needs a server that loads it.
+                try directory.write("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\nb\r\n", to: "backup/appendonly.aof")
+                let script = """
+                    #!/bin/sh
+                    pwd >\(directory.file("started"))
+                    while [ -e \(directory.file("started")) ]; do sleep 0.05; done
+                    exec redis-server "$@"
+                    """
+                try directory.write(script, to: "server")
+                chmod(directory.file("server"), 0o700)
+                let restore = try directory.startDoctor([
+                    "fix", target.name, "--restore", backup, "--server", directory.file("server"),
+                ])
+                try await wait(for: "the server's start") { directory.read("started")?.hasSuffix("\n") == true }
+                let copy = String(try #require(directory.read("started")).dropLast())
+                restore.process.signal(SIGINT)
+                unlink(directory.file("started"))
+                let run = try await restore.end()
+                #expect(run.exit == 130, "\(run.text)")
+                #expect(access(copy, F_OK) != 0)
+            }
         }
     }
 
